@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The followers that have not yet fetched a partition in the leader epoch in which this broker leads it.
@@ -86,6 +87,7 @@ final class AwaitedFollowers {
      *
      * @return null for a broker that follows nothing here
      */
+    @Nullable
     WaitList fetchesOf(int brokerId) {
         Follower follower = followers.get(brokerId);
         return follower == null ? null : follower.fetches;

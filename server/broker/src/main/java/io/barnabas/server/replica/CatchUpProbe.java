@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The readiness probe for rolling restarts: whether this broker has caught up since its start. It has when its logs are loaded, and its own
@@ -50,11 +51,11 @@ public final class CatchUpProbe {
     private final BooleanSupplier hasStoredTopics;
     private final Time time;
     /** When the probe first found metadata without topics; null before. */
-    private Long noTopicsSinceNs;
+    private @Nullable Long noTopicsSinceNs;
 
     private long nextScanNs;
     /** What the last scan has found. */
-    private String reasons;
+    private String reasons = "";
 
     private boolean hasCaughtUp;
 
@@ -128,7 +129,8 @@ public final class CatchUpProbe {
     }
 
     /** @param replica null if it has no role */
-    private Optional<Obstacle> obstacleOf(MetadataImage image, PartitionImage state, HostedPartition replica) {
+    private Optional<Obstacle> obstacleOf(
+            MetadataImage image, PartitionImage state, @Nullable HostedPartition replica) {
         if (!image.brokers().containsKey(state.leader()) && state.replicas().size() > 1) {
             // The election may need a broker that starts only after this one is ready.
             return Optional.empty();

@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
@@ -16,6 +18,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which roles a replica takes whose log lacks segments. It refuses to be in sync beside a whole replica, as on a failed disk,
@@ -46,7 +49,7 @@ final class DamagedReplicas {
     /** The ends of logs that were set aside, until the new log has its mark. A full disk can delay that. */
     private final Map<Replica, Long> unmarked = new ConcurrentHashMap<>();
 
-    private volatile Others others;
+    private volatile @Nullable Others others;
 
     /** Queries the replica on another broker. The futures fail without a response. */
     interface Others {
@@ -187,12 +190,13 @@ final class DamagedReplicas {
 
     private CompletableFuture<Response> query(
             int broker, TopicPartition tp, long missingOffset, LeaderAndIsrState role) {
-        return others.isWhole(broker, tp).thenCompose(whole -> {
+        Others replicas = requireNonNull(others);
+        return replicas.isWhole(broker, tp).thenCompose(whole -> {
             // Outside the ISR, a log without gaps may be empty.
             if (missingOffset < 0 || (whole && role.isr().contains(broker))) {
                 return CompletableFuture.completedFuture(whole ? Response.WHOLE : Response.DAMAGED);
             }
-            return others.hasOffset(broker, tp, missingOffset)
+            return replicas.hasOffset(broker, tp, missingOffset)
                     .thenApply(has -> has ? Response.STARTS_EARLIER : Response.DAMAGED);
         });
     }

@@ -17,16 +17,17 @@ final class DelayedDeleteRecords extends DelayedOperation {
             long offset,
             Executor loop,
             WaitCounter counter,
+            RequestTimer timer,
             ReplicaManager.DeleteRecordsCallback done) {
-        super(loop, counter);
+        super(loop, counter, timer);
         this.hosted = hosted;
         this.offset = offset;
         this.done = done;
     }
 
     /** Starts the wait. Call it on the event loop. */
-    void begin(RequestTimer timer, long timeoutMs) {
-        await(List.of(hosted.deleteWaits()), timer, timeoutMs);
+    void begin(long timeoutMs) {
+        await(List.of(hosted.deleteWaits()), timeoutMs);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,27 +22,28 @@ abstract class DelayedOperation implements WaitList.Waiter {
 
     private final Executor loop;
     private final WaitCounter counter;
+    private final RequestTimer timer;
     private final AtomicBoolean ended = new AtomicBoolean();
     private WaitList.Ticket[] tickets = {};
-    private RequestTimer timer;
+
     private long remainingMs;
-    private volatile Future<?> expiry;
+    private volatile @Nullable Future<?> expiry;
 
     /**
      * @param loop the event loop of the connection that asked
      * @param counter counts the operations of this kind
      */
-    DelayedOperation(Executor loop, WaitCounter counter) {
+    DelayedOperation(Executor loop, WaitCounter counter, RequestTimer timer) {
         this.counter = counter;
         this.loop = loop;
+        this.timer = timer;
     }
 
     /**
      * Adds the operation to the waiting lists, starts the timer, and checks once more. Called once, on the event loop.
      */
-    final void await(List<WaitList> lists, RequestTimer requestTimer, long timeoutMs) {
+    final void await(List<WaitList> lists, long timeoutMs) {
         counter.onBegin();
-        timer = requestTimer;
         remainingMs = timeoutMs;
         tickets = new WaitList.Ticket[lists.size()];
         for (int i = 0; i < tickets.length; i++) {

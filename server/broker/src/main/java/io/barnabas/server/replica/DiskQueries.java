@@ -9,6 +9,7 @@ import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** Lets queries wait for a partition's disk without blocking a thread that other disks need. Thread-safe. */
 public final class DiskQueries {
@@ -26,10 +27,12 @@ public final class DiskQueries {
     }
 
     /** The threads of the partition's log directory while that is stalled but does not hang, or else null. */
-    public Executor threadsOfStalledDisk(String topic, int partition) {
+    public @Nullable Executor threadsOfStalledDisk(String topic, int partition) {
         HostedPartition hosted = partitions.get(topic, partition);
-        PartitionLog log = hosted == null ? null : hosted.partition().log();
-        return log != null && hosted.isStalled() && !hosted.isHanging() ? log.diskThreads() : null;
+        PartitionLog log = hosted != null && hosted.isStalled() && !hosted.isHanging()
+                ? hosted.partition().log()
+                : null;
+        return log == null ? null : log.diskThreads();
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +34,7 @@ final class DiskSteps {
      * @param partition null for a step that serves all directories, and skips stalled ones by itself
      * @param postponement notes that the work is still to be done. It must not block
      */
-    record Step(TopicPartition partition, Supplier<Errors> work, Supplier<Errors> postponement) {}
+    record Step(@Nullable TopicPartition partition, Supplier<Errors> work, Supplier<Errors> postponement) {}
 
     private final PartitionLogs logs;
     private final Set<Step> leftBehind = ConcurrentHashMap.newKeySet();
@@ -69,7 +70,7 @@ final class DiskSteps {
     }
 
     /** Runs work that is repeated later anyway. Returns false if it has not run to its end. */
-    boolean tryRun(TopicPartition partition, Runnable work) {
+    boolean tryRun(@Nullable TopicPartition partition, Runnable work) {
         Supplier<Errors> whole = () -> {
             work.run();
             return Errors.NONE;
@@ -104,7 +105,7 @@ final class DiskSteps {
         return postponed.contains(tp);
     }
 
-    private boolean mustWait(TopicPartition tp) {
+    private boolean mustWait(@Nullable TopicPartition tp) {
         return tp != null && (postponed.contains(tp) || logs.diskState(tp).isStalled());
     }
 
@@ -119,8 +120,8 @@ final class DiskSteps {
     private final class Worker implements Runnable {
         private final List<Step> steps;
         private final List<Errors> results;
-        private Step current;
-        private RuntimeException failure;
+        private @Nullable Step current;
+        private @Nullable RuntimeException failure;
         private boolean ended;
 
         Worker(List<Step> steps, List<Errors> results) {
@@ -148,7 +149,7 @@ final class DiskSteps {
         }
 
         /** Returns the next step that can run, and postpones those before it. Null at the end. */
-        private synchronized Step next() {
+        private synchronized @Nullable Step next() {
             while (results.size() < steps.size()) {
                 Step step = steps.get(results.size());
                 if (!mustWait(step.partition())) {
@@ -192,9 +193,9 @@ final class DiskSteps {
                     Thread.currentThread().interrupt();
                     throw new IllegalStateException("Interrupted while waiting for a state change", e);
                 }
-                boolean isStuck = !ended && current != null && results.size() == before;
-                if (isStuck && logs.isAnyDiskStalled() && leftBehind.size() < MAX_LEFT_BEHIND) {
-                    leaveBehind(current);
+                Step stuck = !ended && results.size() == before ? current : null;
+                if (stuck != null && logs.isAnyDiskStalled() && leftBehind.size() < MAX_LEFT_BEHIND) {
+                    leaveBehind(stuck);
                 }
             }
             if (failure != null) {

@@ -10,6 +10,7 @@ import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.producer.ForgottenBatchException;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches a log for the original of a repeated batch. It reads only headers. A log can only be read forwards, so the
@@ -22,7 +23,7 @@ final class DuplicateSearch {
     private final ForgottenBatchException wanted;
     private long bytesLeft;
     private long nextOffset;
-    private LogAppendInfo original;
+    private @Nullable LogAppendInfo original;
 
     /** @param maxBytes the search gives up after batches of this size in all */
     DuplicateSearch(PartitionLog log, ForgottenBatchException wanted, long maxBytes) {
@@ -32,6 +33,7 @@ final class DuplicateSearch {
     }
 
     /** Returns the append result of the original batch, or null if it was not found. Waits for the disk. */
+    @Nullable
     LogAppendInfo run() throws IOException {
         long end = wanted.maxOffset() + 1;
         for (long range = 1; isOpen() && end > log.localStartOffset(); range *= 2) {

@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.server.replica.PartitionRead.Found;
 import io.barnabas.storage.log.FetchDataInfo;
 import java.util.Arrays;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Fetch request in progress. It reads the active partitions of its subscription once. If that is not enough for a
@@ -48,7 +51,7 @@ public abstract class FetchOperation {
     /** One bit for each {@link Wait}. */
     private int pastWaits;
 
-    private volatile DelayedFetch waiting;
+    private volatile @Nullable DelayedFetch waiting;
 
     /**
      * @param permissions equal to those of the session's last request only if {@link #readable} decides in the same way
@@ -126,7 +129,7 @@ public abstract class FetchOperation {
     }
 
     /** Returns null if the response is due. */
-    private Wait nextWait(PartitionRead[] reads) {
+    private @Nullable Wait nextWait(PartitionRead[] reads) {
         boolean hasPending = false;
         boolean hasNew = false;
         boolean isEmpty = true;
@@ -221,7 +224,7 @@ public abstract class FetchOperation {
                 WaitCounter counter,
                 AwaitedFollowers awaitedFollowers,
                 RequestTimer timer) {
-            super(loop, counter);
+            super(loop, counter, timer);
             this.wait = wait;
             this.reader = reader;
             this.counter = counter;
@@ -256,15 +259,16 @@ public abstract class FetchOperation {
                     };
             WaitList ofFollower = awaitedFollowers.fetchesOf(params.replicaId());
             if (!params.isFromFollower()) {
-                await(List.of(), timer, waitMs);
+                await(List.of(), waitMs);
             } else if (ofFollower == null || awaitedFollowers.isAwaited(params.replicaId())) {
                 // Without a list, the follower has no partition here yet, so no event would end its wait.
-                await(List.of(), timer, Math.min(waitMs, AwaitedFollowers.SHORT_WAIT_MS));
+                await(List.of(), Math.min(waitMs, AwaitedFollowers.SHORT_WAIT_MS));
             } else {
-                await(List.of(ofFollower), timer, waitMs);
+                await(List.of(ofFollower), waitMs);
             }
             // If the fetch has begun on another thread than its loop, the next wait may have replaced this one already.
-            subscription.await(FetchOperation.this, partition -> waiting.onPartitionChange(partition));
+            subscription.await(
+                    FetchOperation.this, partition -> requireNonNull(waiting).onPartitionChange(partition));
         }
 
         /** Ends the wait if the change of a partition has removed its reason. Several partitions may call at once. */

@@ -2,6 +2,7 @@ package io.barnabas.server.replica;
 
 import io.barnabas.storage.log.FetchIsolation;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parameters of a Fetch request that apply to all its partitions.
@@ -23,7 +24,7 @@ public record FetchParams(
         int maxBytes,
         FetchIsolation isolation,
         boolean leaderOnly,
-        ClientMetadata client) {
+        @Nullable ClientMetadata client) {
     public boolean isFromFollower() {
         return replicaId >= 0;
     }

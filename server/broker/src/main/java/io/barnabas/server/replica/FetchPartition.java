@@ -4,6 +4,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.partition.ReadPosition;
 import io.barnabas.storage.log.FetchIsolation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One partition of a Fetch request or of a fetch session (KIP-227). In a session it stays between requests and
@@ -13,11 +14,14 @@ public final class FetchPartition implements ReadPosition {
     /** How long a follower waits for a partition that is not here yet. */
     private static final long PATIENCE_NS = 1_000_000_000L;
 
-    private String topic;
+    private @Nullable String topic;
     private final Uuid topicId;
     private final int partition;
+
+    @SuppressWarnings("NullAway.Init") // A fetch binds the partition before it reads it.
     private FetchParams params;
-    private HostedPartition hosted;
+
+    private @Nullable HostedPartition hosted;
     private int maxBytes;
     private long fetchOffset;
     private int currentLeaderEpoch;
@@ -37,7 +41,7 @@ public final class FetchPartition implements ReadPosition {
      * @param topic topic name; null if this broker does not know the topic id
      * @param topicId topic id, {@link Uuid#ZERO_UUID} in versions without them
      */
-    public FetchPartition(String topic, Uuid topicId, int partition) {
+    public FetchPartition(@Nullable String topic, Uuid topicId, int partition) {
         this.topic = topic;
         this.topicId = topicId;
         this.partition = partition;
@@ -53,7 +57,7 @@ public final class FetchPartition implements ReadPosition {
     }
 
     /** Sets the topic's name, once this broker has learned it for the topic id. */
-    public void resolve(String name) {
+    public void resolve(@Nullable String name) {
         topic = name;
     }
 
@@ -93,7 +97,7 @@ public final class FetchPartition implements ReadPosition {
      * @param found the partition on this broker, null if it is not here
      * @param isPreparationAllowed whether this read may start a preparation
      */
-    void onRead(HostedPartition found, boolean isPreparationAllowed) {
+    void onRead(@Nullable HostedPartition found, boolean isPreparationAllowed) {
         hosted = found;
         mayPrepare = isPreparationAllowed;
     }
@@ -113,6 +117,7 @@ public final class FetchPartition implements ReadPosition {
     }
 
     /** The partition as it was read last, null if it was not here. */
+    @Nullable
     HostedPartition hosted() {
         return hosted;
     }
@@ -153,7 +158,7 @@ public final class FetchPartition implements ReadPosition {
     }
 
     /** Topic name, null if this broker does not know the topic id. */
-    public String topic() {
+    public @Nullable String topic() {
         return topic;
     }
 
@@ -196,6 +201,7 @@ public final class FetchPartition implements ReadPosition {
     }
 
     /** The consumer's rack and address, null if unknown. */
+    @Nullable
     ClientMetadata client() {
         return params.client();
     }

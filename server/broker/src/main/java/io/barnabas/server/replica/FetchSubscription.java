@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.partition.Replica;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions of a fetch session, or of one fetch without a session. Each is either active or idle. A fetch reads
@@ -29,11 +32,11 @@ public final class FetchSubscription {
     private final Set<Entry> active = new LinkedHashSet<>();
 
     /** The fetch in progress, or null. If a client sends another one without waiting, the older one reads nothing more. */
-    private Object fetch;
+    private @Nullable Object fetch;
 
-    private Consumer<FetchPartition> waiter;
-    private FetchParams params;
-    private FetchAccess permissions;
+    private @Nullable Consumer<FetchPartition> waiter;
+    private @Nullable FetchParams params;
+    private @Nullable FetchAccess permissions;
     private long lastFetchMs;
     private boolean kept;
 
@@ -43,10 +46,10 @@ public final class FetchSubscription {
         /** Whether it has changed since a fetch selected it. */
         private boolean marked;
         /** While it is idle in a follower's session: the progress that each fetch confirms without a visit. */
-        private Replica idleFollower;
+        private @Nullable Replica idleFollower;
 
         private volatile boolean removed;
-        private volatile WaitList.Ticket ticket;
+        private volatile WaitList.@Nullable Ticket ticket;
 
         Entry(FetchPartition partition) {
             this.partition = partition;
@@ -78,7 +81,7 @@ public final class FetchSubscription {
          *
          * @param list null to leave the current list
          */
-        synchronized void listen(WaitList list) {
+        synchronized void listen(@Nullable WaitList list) {
             if (ticket != null && (removed || !ticket.isIn(list))) {
                 ticket.leave();
                 ticket = null;
@@ -95,7 +98,9 @@ public final class FetchSubscription {
 
     /** Adds a partition that a request names, or makes it active. */
     public synchronized void activate(FetchPartition partition) {
-        partition.bind(params);
+        if (params != null) {
+            partition.bind(params);
+        }
         activate(entries.computeIfAbsent(partition, Entry::new));
     }
 
@@ -111,7 +116,7 @@ public final class FetchSubscription {
      */
     private void endIdleTime(Entry entry) {
         if (entry.idleFollower != null) {
-            entry.idleFollower.onIdleUntil(lastFetchMs, params.replicaEpoch());
+            entry.idleFollower.onIdleUntil(lastFetchMs, requireNonNull(params).replicaEpoch());
             entry.idleFollower = null;
         }
     }
@@ -178,7 +183,7 @@ public final class FetchSubscription {
      * @param nowMs on the clock of the partitions
      */
     synchronized void begin(Object newFetch, FetchParams newParams, FetchAccess newPermissions, long nowMs) {
-        if (params != null && !(params.readsLike(newParams) && permissions.equals(newPermissions))) {
+        if (params != null && !(params.readsLike(newParams) && newPermissions.equals(permissions))) {
             entries.values().forEach(this::activate);
         }
         fetch = newFetch;
@@ -196,13 +201,13 @@ public final class FetchSubscription {
         waiter = null;
         for (Entry entry : active) {
             entry.marked = false;
-            entry.partition.bind(params);
+            entry.partition.bind(requireNonNull(params));
         }
         return active();
     }
 
     /** Subscribes a partition to a list of changes, or to none if it is null. Call it before the read. */
-    void listen(FetchPartition partition, WaitList list) {
+    void listen(FetchPartition partition, @Nullable WaitList list) {
         Entry entry;
         synchronized (this) {
             entry = entries.get(partition);
@@ -251,16 +256,19 @@ public final class FetchSubscription {
         maybeUnsubscribe();
     }
 
-    private void maybeDeactivate(Entry entry, PartitionRead read) {
+    private void maybeDeactivate(@Nullable Entry entry, PartitionRead read) {
         if (entry == null || entry.marked || !entry.partition.isUpToDate(read)) {
             return;
         }
-        if (params.isFromFollower()) {
+        boolean isFollower = requireNonNull(params).isFromFollower();
+        if (isFollower) {
             FetchPartition position = entry.partition;
-            entry.idleFollower =
-                    position.hosted().partition().inSyncSet().idleFollower(position, position.fetcherLogStartOffset());
+            entry.idleFollower = requireNonNull(position.hosted())
+                    .partition()
+                    .inSyncSet()
+                    .idleFollower(position, position.fetcherLogStartOffset());
         }
-        if (!params.isFromFollower() || entry.idleFollower != null) {
+        if (!isFollower || entry.idleFollower != null) {
             active.remove(entry);
         }
     }

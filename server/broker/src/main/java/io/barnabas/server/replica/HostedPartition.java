@@ -16,11 +16,12 @@ import io.barnabas.storage.validation.AppendOrigin;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** A partition that this broker hosts, with its owner, its waiting requests and its listener. */
 final class HostedPartition implements OwnedPartition {
     private final Partition partition;
-    private final PartitionListener listener;
+    private final @Nullable PartitionListener listener;
     private final PartitionOwner owner;
     private final TopicTraffic traffic;
     private final ProducerMemory producerMemory;
@@ -38,14 +39,14 @@ final class HostedPartition implements OwnedPartition {
     private volatile DiskState diskState = DiskState.RESPONSIVE;
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */
-    private volatile List<Integer> addedReplicas;
+    private volatile @Nullable List<Integer> addedReplicas;
     /** Why its log could not be opened for its last role or has failed since, or null. */
-    private volatile ApiException logFailure;
+    private volatile @Nullable ApiException logFailure;
 
     /**
      * @param owner runs the partition's events
      * @param traffic counts its records, with those of the topic's other partitions
-     * @param listener notified of roles and high watermarks; may be null
+     * @param listener notified of roles and high watermarks
      * @param producerMemory the first check of every append, because the later ones may remember its producer
      * @param refusals shared by all partitions
      */
@@ -53,7 +54,7 @@ final class HostedPartition implements OwnedPartition {
             Partition partition,
             PartitionOwner owner,
             TopicTraffic traffic,
-            PartitionListener listener,
+            @Nullable PartitionListener listener,
             ProducerMemory producerMemory,
             RefusedFirstBatches refusals) {
         this.checks = List.of(
@@ -74,11 +75,12 @@ final class HostedPartition implements OwnedPartition {
         return partition;
     }
 
+    @Nullable
     ApiException logFailure() {
         return logFailure;
     }
 
-    void setLogFailure(ApiException failure) {
+    void setLogFailure(@Nullable ApiException failure) {
         logFailure = failure;
     }
 
@@ -316,7 +318,7 @@ final class HostedPartition implements OwnedPartition {
      * the high watermark. It checks by itself.
      */
     @Override
-    public LogAppendInfo append(MemoryRecords records, short requiredAcks, VerificationGuard guard) {
+    public LogAppendInfo append(MemoryRecords records, short requiredAcks, @Nullable VerificationGuard guard) {
         try {
             LogAppendInfo info =
                     partition.appendAsLeader(records, requiredAcks, new AppendContext(AppendOrigin.COORDINATOR, guard));

@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.LeaderAndIsr;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Sends a leader's ISR changes to the controller, which accepts or rejects them (AlterPartition, KIP-497). */
 public interface InSyncReplicas {
@@ -36,7 +37,7 @@ public interface InSyncReplicas {
          * @param error NONE, or why it was refused
          * @param state the state now; null with an error
          */
-        void onVerdict(Errors error, LeaderAndIsr state);
+        void onVerdict(Errors error, @Nullable LeaderAndIsr state);
     }
 
     /** Sends the proposal, and retries until the controller responds. Proposals close in time share a request. */

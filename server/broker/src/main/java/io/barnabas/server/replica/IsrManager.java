@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.metrics.Meter;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +43,7 @@ final class IsrManager {
     private final Meter shrinks;
     private final Meter expands;
     private final Meter failedUpdates;
-    private volatile ScheduledExecutorService scheduler;
+    private volatile @Nullable ScheduledExecutorService scheduler;
 
     IsrManager(ReplicaManagerConfig config, ReplicaPeers peers, Metrics metrics) {
         this.brokerId = config.brokerId();
@@ -115,7 +118,8 @@ final class IsrManager {
         InSyncSet inSyncSet = hosted.partition().inSyncSet();
         Replica.Progress before = inSyncSet.progressOf(fetch.brokerId());
         InSyncSet.FetchOutcome outcome = inSyncSet.onFollowerFetch(fetch);
-        if (before != null && !inSyncSet.progressOf(fetch.brokerId()).continues(before)) {
+        if (before != null
+                && !requireNonNull(inSyncSet.progressOf(fetch.brokerId())).continues(before)) {
             // After a late request of an old connection, the follower's session must report its position again. After
             // its first fetch, the follower may become the preferred replica of idle consumers.
             hosted.onFetchChange();
@@ -165,7 +169,8 @@ final class IsrManager {
         return follower == null ? -1 : follower.progress().brokerEpoch();
     }
 
-    private void onVerdict(HostedPartition hosted, IsrProposal proposal, Errors error, LeaderAndIsr confirmed) {
+    private void onVerdict(
+            HostedPartition hosted, IsrProposal proposal, Errors error, @Nullable LeaderAndIsr confirmed) {
         Partition partition = hosted.partition();
         if (!partition.inSyncSet().isPending(proposal)) {
             LOG.debug("{}The answer to {} came too late to matter: {}", prefix(partition), proposal, error);
@@ -176,7 +181,7 @@ final class IsrManager {
         }
         switch (error) {
             case NONE -> {
-                if (partition.inSyncSet().onConfirmed(proposal, confirmed)) {
+                if (partition.inSyncSet().onConfirmed(proposal, requireNonNull(confirmed))) {
                     (proposal.expands() ? expands : shrinks).mark();
                     logUpdate(partition, confirmed);
                     hosted.onIsrChange();

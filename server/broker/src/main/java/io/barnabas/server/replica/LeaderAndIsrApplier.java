@@ -196,7 +196,7 @@ final class LeaderAndIsrApplier {
         LeaderAndIsrPartitionState state = role.state();
         HostedPartition hosted = partitions.get(tp);
         boolean isNew = hosted == null;
-        if (isNew) {
+        if (hosted == null) {
             hosted = newPartition.apply(tp);
         }
         if (isNew && logs.isLoading(tp)) {

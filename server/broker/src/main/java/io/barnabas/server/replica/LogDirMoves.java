@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Gauge;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +38,7 @@ final class LogDirMoves {
     private final PartitionLogs logs;
     private final ReplicationQuotaManager quota;
     private final Map<TopicPartition, LogMove> moves = new ConcurrentHashMap<>();
-    private volatile ScheduledExecutorService scheduler;
+    private volatile @Nullable ScheduledExecutorService scheduler;
 
     /**
      * @param quota replica.alter.log.dirs.io.max.bytes.per.second
@@ -79,7 +82,7 @@ final class LogDirMoves {
      *
      * @param hosted the replica; null when there is none
      */
-    Errors alter(TopicPartition tp, String directory, HostedPartition hosted) {
+    Errors alter(TopicPartition tp, String directory, @Nullable HostedPartition hosted) {
         try {
             Errors refusal = logs.checkDirectory(directory);
             if (refusal != Errors.NONE) {
@@ -119,7 +122,7 @@ final class LogDirMoves {
             return;
         }
         if (quota.isQuotaExceeded() || hosted.isStalled()) {
-            scheduler.schedule(() -> copy(tp, hosted, move), BACKOFF_MS, TimeUnit.MILLISECONDS);
+            copyLater(tp, hosted, move, BACKOFF_MS);
             return;
         }
         try {
@@ -131,6 +134,10 @@ final class LogDirMoves {
         } catch (RuntimeException | Error e) {
             fail(tp, move, Failures.triage(e));
         }
+    }
+
+    private void copyLater(TopicPartition tp, HostedPartition hosted, LogMove move, long delayMs) {
+        requireNonNull(scheduler).schedule(() -> copy(tp, hosted, move), delayMs, TimeUnit.MILLISECONDS);
     }
 
     private static boolean isLast(MemoryRecords piece) {
@@ -155,11 +162,11 @@ final class LogDirMoves {
                 moves.remove(tp, move);
                 LOG.info("Moved {} to {}", tp, move.directory());
             } else {
-                scheduler.schedule(() -> copy(tp, hosted, move), atEnd ? BACKOFF_MS : 0, TimeUnit.MILLISECONDS);
+                copyLater(tp, hosted, move, atEnd ? BACKOFF_MS : 0);
             }
         } catch (DiskFullException e) {
             LOG.debug("The move of {} waits for room", tp, e);
-            scheduler.schedule(() -> copy(tp, hosted, move), NO_SPACE_BACKOFF_MS, TimeUnit.MILLISECONDS);
+            copyLater(tp, hosted, move, NO_SPACE_BACKOFF_MS);
         } catch (RuntimeException | Error e) {
             fail(tp, move, Failures.triage(e));
         }

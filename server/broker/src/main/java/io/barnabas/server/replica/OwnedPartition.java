@@ -4,6 +4,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.producer.VerificationGuard;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A partition of this broker, for a component that keeps state for it. The component's events and the partition's other
@@ -54,5 +55,5 @@ public interface OwnedPartition {
      *     verified
      * @throws io.barnabas.common.protocol.ApiException when nothing was appended
      */
-    LogAppendInfo append(MemoryRecords records, short requiredAcks, VerificationGuard guard);
+    LogAppendInfo append(MemoryRecords records, short requiredAcks, @Nullable VerificationGuard guard);
 }

@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -10,12 +12,15 @@ import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.producer.ForgottenBatchException;
 import io.barnabas.storage.validation.AppendOrigin;
 import io.barnabas.storage.validation.RecordValidationException;
 import io.barnabas.storage.validation.SchemaIds;
+import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,21 +31,21 @@ public final class PartitionAppend {
     private final String topic;
     private final int partition;
     private final ProduceOperation operation;
-    private MemoryRecords records;
+    private @Nullable MemoryRecords records;
     private boolean isCompressed;
-    private PendingUnpacking.Unpacked unpacked;
+    private PendingUnpacking.@Nullable Unpacked unpacked;
     /** Releases the heap counted for copies; null unless the append has waited with copies. */
-    private Runnable releaseHeap;
+    private @Nullable Runnable releaseHeap;
 
     private AppendContext context;
-    private HostedPartition hosted;
+    private @Nullable HostedPartition hosted;
     private int nextCheck;
-    private LogAppendInfo info;
+    private @Nullable LogAppendInfo info;
     private int leaderEpoch;
     private volatile Errors error = Errors.NONE;
-    private ApiException failure;
+    private @Nullable ApiException failure;
 
-    PartitionAppend(ProduceOperation operation, String topic, int partition, MemoryRecords records) {
+    PartitionAppend(ProduceOperation operation, String topic, int partition, @Nullable MemoryRecords records) {
         this.operation = operation;
         this.topic = topic;
         this.partition = partition;
@@ -62,25 +67,23 @@ public final class PartitionAppend {
     }
 
     /** The reason why the records were refused. Null if they were not, or if the error has no message. */
-    public ApiException failure() {
+    public @Nullable ApiException failure() {
         return failure;
     }
 
     /** What the append did; null when it failed before. */
-    public LogAppendInfo info() {
+    public @Nullable LogAppendInfo info() {
         return info;
     }
 
     /** The log's start offset for a producer whose records were refused; -1 in the cases in which Apache returns -1. */
     public long logStartOffset() {
-        boolean untold = ProduceErrors.isExpected(error)
-                || hosted == null
-                || hosted.partition().log() == null;
-        return untold ? -1 : hosted.partition().log().logStartOffset();
+        PartitionLog log = hosted == null ? null : hosted.partition().log();
+        return log == null || ProduceErrors.isExpected(error) ? -1 : log.logStartOffset();
     }
 
     /** Refuses the records before they are appended. */
-    public void refuse(Errors reason, String message) {
+    public void refuse(Errors reason, @Nullable String message) {
         error = reason;
         failure = message == null ? null : new ApiException(reason, message);
         release();
@@ -108,8 +111,8 @@ public final class PartitionAppend {
         if (unpacked == null) {
             return 0;
         }
-        boolean isCopy = unpacked.valid() != null && unpacked.valid().rewritten();
-        return (isCopy ? unpacked.valid().records().sizeInBytes() : 0)
+        ValidatedRecords valid = unpacked.valid();
+        return (valid != null && valid.rewritten() ? valid.records().sizeInBytes() : 0)
                 + (unpacked.schemas() == null ? 0 : unpacked.schemas().heapBytes());
     }
 
@@ -142,11 +145,11 @@ public final class PartitionAppend {
     }
 
     /** The result of unpacking; null unless the records are compressed and have been read. */
-    PendingUnpacking.Unpacked unpacked() {
+    PendingUnpacking.@Nullable Unpacked unpacked() {
         return unpacked;
     }
 
-    void unpacked(PendingUnpacking.Unpacked result) {
+    void unpacked(PendingUnpacking.@Nullable Unpacked result) {
         // At once, because many batches are validated before the first of them is answered.
         unpacked = result != null && result.failure() instanceof ApiException refusal
                 ? new PendingUnpacking.Unpacked(result.schemas(), null, operation.withFewRecordErrors(refusal))
@@ -188,11 +191,18 @@ public final class PartitionAppend {
     }
 
     int sizeInBytes() {
-        return records.sizeInBytes();
+        return records().sizeInBytes();
     }
 
+    /** The records. Call it only until the append has its result. */
     MemoryRecords records() {
-        return records;
+        return requireNonNull(records);
+    }
+
+    /** The first batch, or null if the append has none or has dropped its records. */
+    @Nullable
+    RecordBatch firstBatch() {
+        return records == null ? null : records.firstBatch();
     }
 
     /** Whether the records are the marker that ends a transaction. */
@@ -206,6 +216,7 @@ public final class PartitionAppend {
     }
 
     /** The source of the existing schema ids. Null if the records do not come from a producer. */
+    @Nullable
     SchemaIds schemaIds() {
         return operation.schemaIds();
     }
@@ -221,7 +232,7 @@ public final class PartitionAppend {
      * @return true if the caller must append the records; false if a check has kept or rejected them
      */
     boolean runChecks() {
-        List<AppendCheck> checks = hosted.checks();
+        List<AppendCheck> checks = hosted().checks();
         while (nextCheck < checks.size()) {
             if (!apply(run(checks.get(nextCheck++)))) {
                 return false;
@@ -233,7 +244,7 @@ public final class PartitionAppend {
     /** Continues with the result of the check that kept the append. Runs as an event of the partition's owner. */
     void resume(AppendCheck.Result result) {
         if (apply(result) && runChecks()) {
-            appendAll(hosted, List.of(this));
+            appendAll(hosted(), List.of(this));
         }
     }
 
@@ -248,20 +259,20 @@ public final class PartitionAppend {
 
     /** The result of a check that fails. Unless the records are invalid, the producer's later batches must not overtake their retry. */
     AppendCheck.Result rejection(ApiException refusal) {
-        RecordBatch batch = refusal.error() == Errors.INVALID_RECORD ? null : records.firstBatch();
-        if (batch != null && batch.hasProducerId() && hosted.partition().state() instanceof Leader) {
-            hosted.partition().log().awaitRetry(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
+        RecordBatch batch = refusal.error() == Errors.INVALID_RECORD ? null : firstBatch();
+        if (batch != null && batch.hasProducerId() && hosted().partition().state() instanceof Leader) {
+            hosted().partition().log().awaitRetry(batch.producerId(), batch.producerEpoch(), batch.baseSequence());
         }
         return rejectionWithoutState(refusal);
     }
 
     /** The check that refuses a batch if there is no heap for the producer state that it adds. The log keeps nothing of it. */
     AppendCheck.Result checkProducerMemory(ProducerMemory memory, RefusedFirstBatches refusals) {
-        RecordBatch batch = memory.isTight() && !isMarker() ? records.firstBatch() : null;
+        RecordBatch batch = memory.isTight() && !isMarker() ? firstBatch() : null;
         if (batch == null
                 || !batch.hasProducerId()
-                || !(hosted.partition().state() instanceof Leader)
-                || memory.admit(operation.user(), hosted.partition().log().producerBatches(batch.producerId()))) {
+                || !(hosted().partition().state() instanceof Leader)
+                || memory.admit(operation.user(), hosted().partition().log().producerBatches(batch.producerId()))) {
             return AppendCheck.Step.CONTINUE;
         }
         refusals.add(this, batch);
@@ -273,8 +284,8 @@ public final class PartitionAppend {
     }
 
     private AppendCheck.Result rejectionWithoutState(ApiException refusal) {
-        hosted.traffic().mark(TrafficMetric.TOTAL_PRODUCE_REQUESTS, 1);
-        hosted.traffic().mark(TrafficMetric.FAILED_PRODUCE_REQUESTS, 1);
+        hosted().traffic().mark(TrafficMetric.TOTAL_PRODUCE_REQUESTS, 1);
+        hosted().traffic().mark(TrafficMetric.FAILED_PRODUCE_REQUESTS, 1);
         return new AppendCheck.Reject(refusal);
     }
 
@@ -302,6 +313,7 @@ public final class PartitionAppend {
     }
 
     /** How the records are verified if they begin a transaction, null when they are not. */
+    @Nullable
     TransactionCheck transactionCheck() {
         return operation.check();
     }
@@ -315,7 +327,6 @@ public final class PartitionAppend {
         for (int i = 0; i < group.size(); i++) {
             batches.add(group.get(i).toLeaderAppend());
         }
-        RuntimeException failure = null;
         boolean countsTime = countsTime(group);
         long beginNs = countsTime ? hosted.owner().nanoseconds() : 0;
         try {
@@ -332,17 +343,17 @@ public final class PartitionAppend {
             }
             hosted.onLogEnd();
         } catch (RuntimeException | Error e) {
-            failure = Failures.triage(e);
+            RuntimeException failure = Failures.triage(e);
+            for (int i = 0; i < batches.size(); i++) {
+                if (!batches.get(i).isSettled()) {
+                    batches.get(i).refuse(failure);
+                }
+            }
             // The log may have grown before the failure.
             hosted.onFetchChange();
         }
         if (countsTime) {
             shareTime(group, hosted.owner().nanoseconds() - beginNs);
-        }
-        for (int i = 0; i < batches.size(); i++) {
-            if (!batches.get(i).isSettled()) {
-                batches.get(i).refuse(failure);
-            }
         }
         try {
             hosted.traffic().onProduced(batches);
@@ -375,10 +386,10 @@ public final class PartitionAppend {
     }
 
     private LeaderAppend toLeaderAppend() {
-        LeaderAppend append = new LeaderAppend(records, context, operation.requiredAcks() == Partition.ACKS_ALL);
+        LeaderAppend append = new LeaderAppend(records(), context, operation.requiredAcks() == Partition.ACKS_ALL);
         if (unpacked != null && unpacked.failure() != null) {
             append.refuse(unpacked.failure());
-        } else if (unpacked != null) {
+        } else if (unpacked != null && unpacked.valid() != null) {
             append.validated(unpacked.valid());
         }
         return append;
@@ -390,7 +401,7 @@ public final class PartitionAppend {
             info = batch.infoOrThrow();
         } catch (ForgottenBatchException e) {
             dropCopies();
-            hosted.duplicates().add(this, e, epoch);
+            hosted().duplicates().add(this, e, epoch);
             return;
         } catch (ApiException e) {
             error = e.error();
@@ -400,7 +411,7 @@ public final class PartitionAppend {
             error = Errors.UNKNOWN_SERVER_ERROR;
         }
         release();
-        if (error == Errors.NONE && hosted.partition().isFenced()) {
+        if (error == Errors.NONE && hosted().partition().isFenced()) {
             // The write has waited for the disk, and another replica may lead by now.
             error = Errors.NOT_LEADER_OR_FOLLOWER;
         }
@@ -408,7 +419,7 @@ public final class PartitionAppend {
     }
 
     /** Completes the append with the result of the search for the batch's original. Exactly one argument is null. */
-    void finishSearch(LogAppendInfo original, ApiException refusal) {
+    void finishSearch(@Nullable LogAppendInfo original, @Nullable ApiException refusal) {
         info = original;
         failure = refusal;
         error = refusal == null ? Errors.NONE : refusal.error();
@@ -416,8 +427,9 @@ public final class PartitionAppend {
         notifyOperation();
     }
 
+    /** The partition. Call it only after {@link #start}. */
     HostedPartition hosted() {
-        return hosted;
+        return requireNonNull(hosted);
     }
 
     /** Checks the acknowledgement. Returns whether the append has a final result, either success or an error. */
@@ -425,7 +437,7 @@ public final class PartitionAppend {
         if (error != Errors.NONE || info == null) {
             return true;
         }
-        Errors outcome = hosted.partition().acknowledgement(info.lastOffset() + 1, leaderEpoch);
+        Errors outcome = hosted().partition().acknowledgement(info.lastOffset() + 1, leaderEpoch);
         if (outcome == null) {
             return false;
         }

@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,7 +107,7 @@ public final class PartitionOwner {
     }
 
     /** Returns the threads that must run the event, or null if any thread may. */
-    private Executor diskThreadsFor(Runnable event) {
+    private @Nullable Executor diskThreadsFor(Runnable event) {
         PartitionLog current = log.get();
         return current != null && (event instanceof Blocking || current.appendsMayBlock() || SharedThread.isCurrent())
                 ? current.diskThreads()
@@ -119,15 +120,15 @@ public final class PartitionOwner {
      *
      * @param ownThreads the disk threads that the calling thread belongs to, or null
      */
-    private void runWaiting(Executor ownThreads) {
+    private void runWaiting(@Nullable Executor ownThreads) {
         long startNs = clockNs.getAsLong();
         boolean isTurnOver = false;
         while (true) {
-            Executor diskThreads = diskThreadsFor(waiting.peek());
+            Executor diskThreads = diskThreadsFor(waiting.element());
             if ((isTurnOver || (diskThreads != null && diskThreads != ownThreads)) && isHandedOn(diskThreads)) {
                 return;
             }
-            run(waiting.poll());
+            run(waiting.remove());
             if (pending.decrementAndGet() == 0) {
                 return;
             }
@@ -135,7 +136,7 @@ public final class PartitionOwner {
         }
     }
 
-    private boolean isHandedOn(Executor diskThreads) {
+    private boolean isHandedOn(@Nullable Executor diskThreads) {
         try {
             (diskThreads == null ? successor : diskThreads).execute(() -> runWaiting(diskThreads));
             return true;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The partitions this broker hosts, by topic and number. */
 final class PartitionRegistry {
@@ -28,7 +29,8 @@ final class PartitionRegistry {
      *
      * @param topic null if this broker does not know the topic id in the request
      */
-    HostedPartition get(String topic, int partition) {
+    @Nullable
+    HostedPartition get(@Nullable String topic, int partition) {
         if (topic == null) {
             return null;
         }
@@ -36,6 +38,7 @@ final class PartitionRegistry {
         return partitions == null ? null : partitions.get(partition);
     }
 
+    @Nullable
     HostedPartition get(TopicPartition topicPartition) {
         return get(topicPartition.topic(), topicPartition.partition());
     }
@@ -64,6 +67,7 @@ final class PartitionRegistry {
      * The name of a topic, or null when neither the cluster's metadata nor a partition here has its id. A new leader
      * gets the role of its partition before the topic's metadata, and its followers fetch by topic id.
      */
+    @Nullable
     String topicName(Uuid topicId) {
         String name = metadataCache.image().topicName(topicId);
         return name != null ? name : names.get(topicId);
@@ -81,6 +85,7 @@ final class PartitionRegistry {
         });
     }
 
+    @Nullable
     HostedPartition remove(TopicPartition tp) {
         HostedPartition removed = get(tp);
         if (removed == null) {

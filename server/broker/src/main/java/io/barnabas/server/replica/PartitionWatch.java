@@ -1,12 +1,15 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.FetchIsolation;
+import org.jspecify.annotations.Nullable;
 
 /** A hosted partition for a long-lived reader that serves consumers by its own rules. Thread-safe. */
 public final class PartitionWatch {
     private final HostedPartition hosted;
-    private volatile WaitList.Ticket ticket;
+    private volatile WaitList.@Nullable Ticket ticket;
 
     PartitionWatch(HostedPartition hosted) {
         this.hosted = hosted;
@@ -27,7 +30,7 @@ public final class PartitionWatch {
 
     /** Ends the reports after a {@link #start}. */
     public void stop() {
-        ticket.leave();
+        requireNonNull(ticket).leave();
     }
 
     /** Counts records that a response to a consumer contains. */

@@ -11,6 +11,7 @@ import io.barnabas.storage.producer.ForgottenBatchException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,7 +70,7 @@ final class PendingDuplicates {
         }
     }
 
-    private void finish(LogAppendInfo original, ApiException failure) {
+    private void finish(@Nullable LogAppendInfo original, @Nullable ApiException failure) {
         Waiting first = waiting.remove();
         if (!waiting.isEmpty()) {
             searchNext();

@@ -7,11 +7,13 @@ import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.validation.RecordSchemas;
 import io.barnabas.storage.validation.RecordValidationException;
 import io.barnabas.storage.validation.SchemaFields;
+import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds appends with unknown schema ids while the schema registry is queried. Later batches of the same connection wait behind them, to
@@ -77,7 +79,9 @@ final class PendingSchemas implements AppendCheck {
     /** Continues the connection's waiting appends in order, up to the first one without a verdict. */
     private void release(String connection) {
         Queue<Waiting> waiting = byConnection.get(connection);
-        while (waiting != null && !waiting.isEmpty() && waiting.peek().verdict().isDone()) {
+        while (waiting != null
+                && !waiting.isEmpty()
+                && waiting.element().verdict().isDone()) {
             Waiting first = waiting.remove();
             size--;
             first.append().resume(resultOf(first.append(), first.verdict().join()));
@@ -87,7 +91,7 @@ final class PendingSchemas implements AppendCheck {
         }
     }
 
-    private static Result resultOf(PartitionAppend append, RecordValidationException verdict) {
+    private static Result resultOf(PartitionAppend append, @Nullable RecordValidationException verdict) {
         return verdict == null ? Step.CONTINUE : append.rejection(verdict);
     }
 
@@ -96,15 +100,12 @@ final class PendingSchemas implements AppendCheck {
      *
      * @param budget null for records that are not compressed
      */
-    static RecordSchemas read(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
+    static @Nullable RecordSchemas read(
+            PartitionAppend append, @Nullable PartitionLog log, @Nullable UnpackBudget budget) {
         SchemaFields fields = log == null ? SchemaFields.NONE : log.config().schemaFields();
-        return fields == SchemaFields.NONE
+        SchemaIds ids = append.schemaIds();
+        return log == null || ids == null || fields == SchemaFields.NONE
                 ? null
-                : RecordSchemas.read(
-                        append.records(),
-                        fields,
-                        append.schemaIds(),
-                        log.config().maxMessageBytes(),
-                        BUFFERS.limitedBy(budget));
+                : RecordSchemas.read(append.records(), fields, ids, log.config().maxMessageBytes(), BUFFERS.limitedBy(budget));
     }
 }

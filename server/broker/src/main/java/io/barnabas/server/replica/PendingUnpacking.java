@@ -9,6 +9,7 @@ import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Unpacks and validates compressed batches, because a megabyte can unpack to 30 GB. Beyond the budget of their request they wait
@@ -29,7 +30,8 @@ final class PendingUnpacking implements AppendCheck {
      * @param schemas null if the topic needs none
      * @param valid null if there is a failure
      */
-    record Unpacked(RecordSchemas schemas, ValidatedRecords valid, RuntimeException failure) {}
+    record Unpacked(
+            @Nullable RecordSchemas schemas, @Nullable ValidatedRecords valid, @Nullable RuntimeException failure) {}
 
     PendingUnpacking(HostedPartition hosted) {
         this.hosted = hosted;
@@ -55,7 +57,7 @@ final class PendingUnpacking implements AppendCheck {
     }
 
     /** Unpacks a waiting append on a thread of the queue, and resumes it in an event of the partition's owner. */
-    private void unpackQueued(PartitionAppend append, PartitionLog log, long queuedNs) {
+    private void unpackQueued(PartitionAppend append, @Nullable PartitionLog log, long queuedNs) {
         boolean isInTime = hosted.owner().nanoseconds() - queuedNs <= MAX_WAIT_NS;
         if (isInTime) {
             unpack(append, log, new UnpackBudget(Long.MAX_VALUE));
@@ -78,7 +80,7 @@ final class PendingUnpacking implements AppendCheck {
     /**
      * Unpacks and validates the records, and returns whether the budget was enough. A partition without a log refuses the append anyway.
      */
-    private boolean unpack(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
+    private boolean unpack(PartitionAppend append, @Nullable PartitionLog log, UnpackBudget budget) {
         if (log == null || !append.isCompressed()) {
             return true;
         }
@@ -92,7 +94,7 @@ final class PendingUnpacking implements AppendCheck {
     }
 
     /** Reads the schema ids and validates the records, or returns null if the budget runs out. The batch is unchanged then. */
-    private static Unpacked read(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
+    private static @Nullable Unpacked read(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
         RecordSchemas schemas = null;
         try {
             schemas = PendingSchemas.read(append, log, budget);

@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
@@ -41,8 +43,8 @@ final class PendingVerifications implements AppendCheck {
         if (check == null) {
             return Step.CONTINUE;
         }
-        RecordBatch batch = append.records().firstBatch();
-        if (!batch.isTransactional() || !batch.hasProducerId()) {
+        RecordBatch batch = append.firstBatch();
+        if (batch == null || !batch.isTransactional() || !batch.hasProducerId()) {
             return Step.CONTINUE;
         }
         Producer producer = new Producer(batch.producerId(), batch.producerEpoch());
@@ -87,7 +89,8 @@ final class PendingVerifications implements AppendCheck {
                         producer.epoch(),
                         check.version(),
                         List.of(tp),
-                        outcomes -> hosted.executeAlways(() -> onOutcome(producer, verification, outcomes.get(tp))));
+                        outcomes -> hosted.executeAlways(
+                                () -> onOutcome(producer, verification, requireNonNull(outcomes.get(tp)))));
     }
 
     private static Result join(Verification pending, PartitionAppend append) {
@@ -112,14 +115,11 @@ final class PendingVerifications implements AppendCheck {
             return;
         }
         for (PartitionAppend append : verification.waiting()) {
+            TransactionCheck check = requireNonNull(append.transactionCheck());
             if (outcome == Errors.NONE) {
-                resume(
-                        append,
-                        verification
-                                .guard()
-                                .afterSuccessIn(append.transactionCheck().version()));
+                resume(append, verification.guard().afterSuccessIn(check.version()));
             } else {
-                append.resume(new Reject(append.transactionCheck().refusal(outcome)));
+                append.resume(new Reject(check.refusal(outcome)));
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.partition.Partition;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Produce request in progress. It appends to its partitions one after the other. The thread that finishes the last
@@ -36,11 +39,11 @@ public abstract class ProduceOperation {
     /** The number of unfinished appends, plus one while the caller is still submitting them. */
     private final AtomicInteger remaining = new AtomicInteger(1);
 
-    private RequestTimer timer;
-    private WaitCounter counter;
-    private RefusedFirstBatches refusals;
-    private TransactionCheck check;
-    private SchemaIds schemaIds;
+    private @Nullable RequestTimer timer;
+    private @Nullable WaitCounter counter;
+    private @Nullable RefusedFirstBatches refusals;
+    private @Nullable TransactionCheck check;
+    private @Nullable SchemaIds schemaIds;
     private int recordErrors;
 
     /**
@@ -62,7 +65,7 @@ public abstract class ProduceOperation {
     }
 
     /** How records of a transaction are verified, null when they are not. */
-    final TransactionCheck check() {
+    final @Nullable TransactionCheck check() {
         return check;
     }
 
@@ -72,7 +75,7 @@ public abstract class ProduceOperation {
     }
 
     /** The source of the existing schema ids. Null if the records do not come from a producer. */
-    final SchemaIds schemaIds() {
+    final @Nullable SchemaIds schemaIds() {
         return schemaIds;
     }
 
@@ -94,7 +97,7 @@ public abstract class ProduceOperation {
                 ? failure
                 : new RecordValidationException(
                         refused.error(),
-                        refused.getMessage(),
+                        requireNonNull(refused.getMessage()),
                         refused.recordErrors().subList(0, count));
     }
 
@@ -109,7 +112,7 @@ public abstract class ProduceOperation {
     }
 
     /** Counts heap that an append keeps while it waits. Returns what gives it back, or null if there is no room. */
-    protected Runnable tryHoldHeap(long bytes) {
+    protected @Nullable Runnable tryHoldHeap(long bytes) {
         return () -> {};
     }
 
@@ -119,7 +122,7 @@ public abstract class ProduceOperation {
     }
 
     /** Adds one partition's records. */
-    public final PartitionAppend add(String topic, int partition, MemoryRecords records) {
+    public final PartitionAppend add(String topic, int partition, @Nullable MemoryRecords records) {
         PartitionAppend append = new PartitionAppend(this, topic, partition, records);
         appends.add(append);
         return append;
@@ -222,13 +225,13 @@ public abstract class ProduceOperation {
             onComplete();
             return;
         }
-        new DelayedProduce().await(lists, timer, timeoutMs);
+        new DelayedProduce().await(lists, timeoutMs);
     }
 
     /** A request with acks=all that waits for the in-sync replicas (ISR). */
     private final class DelayedProduce extends DelayedOperation {
         DelayedProduce() {
-            super(loop, counter);
+            super(loop, requireNonNull(counter), requireNonNull(timer));
         }
 
         /** Ends the wait once every append has its result, after a partition's high watermark or leadership has changed. */

@@ -42,9 +42,7 @@ final class RefusedFirstBatches implements AppendCheck {
      * the connection's next batch is checked.
      */
     void onRefused(PartitionAppend append) {
-        RecordBatch batch = append.error().retriable() && append.records() != null
-                ? append.records().firstBatch()
-                : null;
+        RecordBatch batch = append.error().retriable() ? append.firstBatch() : null;
         if (batch != null
                 && batch.hasProducerId()
                 && batch.baseSequence() == 0
@@ -72,10 +70,11 @@ final class RefusedFirstBatches implements AppendCheck {
             refused.clear();
         }
         Partition partition = append.hosted().partition();
-        RecordBatch batch = append.records().firstBatch();
-        Integer sequence = batch != null && batch.hasProducerId() && partition.state() instanceof Leader
-                ? refused.remove(new Key(append.topic(), append.partition(), batch.producerId()))
-                : null;
+        RecordBatch batch = append.firstBatch();
+        if (batch == null || !batch.hasProducerId() || !(partition.state() instanceof Leader)) {
+            return Step.CONTINUE;
+        }
+        Integer sequence = refused.remove(new Key(append.topic(), append.partition(), batch.producerId()));
         if (sequence != null) {
             partition.log().awaitRetry(batch.producerId(), batch.producerEpoch(), sequence);
         }

@@ -32,6 +32,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -432,8 +433,8 @@ public final class ReplicaManager {
             if (lowWatermark >= target) {
                 done.onDeleted(lowWatermark, Errors.NONE);
             } else {
-                loop.execute(() -> new DelayedDeleteRecords(hosted, target, loop, waits.deleteRecords(), done)
-                        .begin(timer, timeoutMs));
+                loop.execute(() -> new DelayedDeleteRecords(hosted, target, loop, waits.deleteRecords(), timer, done)
+                        .begin(timeoutMs));
             }
         };
         if (!hosted.owner().execute(event)) {
@@ -481,7 +482,7 @@ public final class ReplicaManager {
     }
 
     /** The name of a topic by its id; null when this broker does not know it. */
-    public String topicName(Uuid topicId) {
+    public @Nullable String topicName(Uuid topicId) {
         return partitions.topicName(topicId);
     }
 

@@ -19,6 +19,7 @@ import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,7 +107,7 @@ final class ReplicaReader {
         return read.isUrgent() ? Integer.MAX_VALUE : read.sizeInBytes();
     }
 
-    private boolean hasRecords(HostedPartition hosted, FetchPartition position) {
+    private boolean hasRecords(@Nullable HostedPartition hosted, FetchPartition position) {
         return hosted != null
                 && hosted.partition().hasRecordsFor(position)
                 && !isHeldBack(hosted.partition(), position);
@@ -160,7 +161,8 @@ final class ReplicaReader {
         }
     }
 
-    private PartitionRead read(HostedPartition hosted, FetchPartition position, int maxBytes, boolean minOneMessage) {
+    private PartitionRead read(
+            @Nullable HostedPartition hosted, FetchPartition position, int maxBytes, boolean minOneMessage) {
         if (position.topic() == null) {
             return notHosted(position, Errors.UNKNOWN_TOPIC_ID);
         }
@@ -187,9 +189,7 @@ final class ReplicaReader {
                 case OFFSET_MOVED_TO_TIERED_STORAGE ->
                     new MovedToTier(partition.log().logStartOffset());
                 case UNKNOWN_SERVER_ERROR, REPLICA_NOT_AVAILABLE ->
-                    isOnlyRemote(partition, position)
-                            ? new FailedInTier(e.error())
-                            : new Failed(e.error());
+                    isOnlyRemote(partition, position) ? new FailedInTier(e.error()) : new Failed(e.error());
                 default -> new Failed(e.error());
             };
         } catch (RuntimeException | Error e) {

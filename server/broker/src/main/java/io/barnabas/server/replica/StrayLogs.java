@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -24,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -135,15 +138,15 @@ public final class StrayLogs {
      * Deletes the log of a moved replica if the leader has its last batch, and otherwise sets it aside. The high watermark on disk lags
      * behind, so the last batch of the whole log may be committed, and is the one to compare.
      */
-    private CompletableFuture<Void> clearMoved(TopicPartition tp, Uuid topicId, PartitionImage stored) {
-        if (!isSafeElsewhere(stored)) {
+    private CompletableFuture<Void> clearMoved(TopicPartition tp, Uuid topicId, @Nullable PartitionImage stored) {
+        if (stored == null || !isSafeElsewhere(stored)) {
             return CompletableFuture.completedFuture(null);
         }
         AtomicReference<Optional<LastBatch>> read = new AtomicReference<>();
         if (!replicas.tryOnDisk(tp, () -> read.set(logs.lastBatch(tp)))) {
             return CompletableFuture.completedFuture(null);
         }
-        Optional<LastBatch> last = read.get();
+        Optional<LastBatch> last = requireNonNull(read.get());
         CompletableFuture<Boolean> proof = last.map(batch -> leaders.fetch(
                         stored.leader(),
                         fetch(new FetchTopic().setTopic(tp.topic()), stored, batch.lastOffset()),
@@ -196,11 +199,11 @@ public final class StrayLogs {
      * a living topic has got another id, the replica that it names as the leader is offline too.
      */
     private CompletableFuture<Void> clearBlocking(TopicPartition tp, Uuid oldId) {
-        if (!blocksNewTopic(tp, oldId) || replicas.usesLog(tp)) {
+        PartitionImage partition = metadata.image().partition(tp);
+        if (partition == null || !blocksNewTopic(tp, oldId) || replicas.usesLog(tp)) {
             return CompletableFuture.completedFuture(null);
         }
         Uuid newId = metadata.image().topicId(tp.topic());
-        PartitionImage partition = metadata.image().partition(tp);
         return leaders.fetch(
                         partition.leader(),
                         fetch(new FetchTopic().setTopicId(newId), partition, 0),
@@ -268,7 +271,7 @@ public final class StrayLogs {
      *
      * @param partition null if it does not exist
      */
-    private boolean isSafeElsewhere(PartitionImage partition) {
+    private boolean isSafeElsewhere(@Nullable PartitionImage partition) {
         return partition != null
                 && !partition.replicas().contains(brokerId)
                 && !partition.assignment().isBeingReassigned()

@@ -159,7 +159,8 @@ public final class TopicOverrides implements Function<String, Map<String, String
         } catch (ExecutionException e) {
             throw new ApiException(
                     Errors.forException(e),
-                    "The topics' configuration cannot be read: " + e.getCause().getMessage(),
+                    "The topics' configuration cannot be read: "
+                            + Futures.cause(e).getMessage(),
                     e);
         } catch (TimeoutException e) {
             throw new ApiException(

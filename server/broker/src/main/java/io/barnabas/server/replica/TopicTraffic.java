@@ -8,6 +8,7 @@ import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.validation.RecordValidationException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the records of one topic. Its partitions share it, so that counting needs no look-up. It takes no lock after
@@ -17,7 +18,7 @@ final class TopicTraffic {
     private final String topic;
     private final BrokerTraffic all;
     /** The meters by the ordinal of their metric; null until something is counted. Elements are null until they are needed. */
-    private volatile Meter[] meters;
+    private volatile Meter @Nullable [] meters;
 
     private boolean removed;
 

@@ -1,11 +1,14 @@
 package io.barnabas.server.replica;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.concurrent.Loop;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the work that unpacks too much for a network thread. Each user's tasks run one at a time in their order, and users take
@@ -47,8 +50,8 @@ public final class UnpackingQueue {
         });
     }
 
-    private synchronized Runnable next(Object user) {
-        Queue<Runnable> ofUser = tasks.get(user);
+    private synchronized @Nullable Runnable next(Object user) {
+        Queue<Runnable> ofUser = requireNonNull(tasks.get(user));
         ofUser.remove();
         if (ofUser.isEmpty()) {
             tasks.remove(user);

@@ -1,5 +1,7 @@
 package io.barnabas.server.replica;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The requests and fetch sessions that wait for one partition. Adding and removing take constant time. A request that ends leaves all its
  * lists at once.
@@ -19,8 +21,8 @@ final class WaitList {
     final class Ticket {
         private final Waiter waiter;
         private final int index;
-        private Ticket previous;
-        private Ticket next;
+        private @Nullable Ticket previous;
+        private @Nullable Ticket next;
         private boolean listed = true;
 
         private Ticket(Waiter waiter, int index) {
@@ -29,7 +31,7 @@ final class WaitList {
         }
 
         /** Whether it is in that list. Waits for a notification in progress, during which the waiter may leave. */
-        boolean isIn(WaitList list) {
+        boolean isIn(@Nullable WaitList list) {
             synchronized (WaitList.this) {
                 return listed && list == WaitList.this;
             }
@@ -41,7 +43,7 @@ final class WaitList {
         }
     }
 
-    private Ticket first;
+    private @Nullable Ticket first;
     private volatile int size;
 
     /**

@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrPartitionState;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +54,7 @@ final class WaitingRoles {
     }
 
     /** Takes the role that waits; null when none does. */
+    @Nullable
     Role take(TopicPartition tp) {
         return roles.remove(tp);
     }

@@ -6,4 +6,7 @@
  * package creates no threads: timers and executors are passed in. Requests are decoded and answered in {@code
  * io.barnabas.server.handler}. The rules of one partition are in {@code io.barnabas.partition}.
  */
+@NullMarked
 package io.barnabas.server.replica;
+
+import org.jspecify.annotations.NullMarked;
