@@ -13,7 +13,12 @@ public enum ClusterFeature {
     /** The consumer protocol of KIP-848. */
     CONSUMER_GROUPS("group.version", 1, "consumer"),
     /** Share groups (KIP-932). Level 2 adds dead letters (KIP-1191). */
-    SHARE_GROUPS("share.version", 2, "share");
+    SHARE_GROUPS("share.version", 2, "share"),
+    /**
+     * Transactions with a new producer epoch each (KIP-890). The level only tells clients which requests to send, and they need level 2.
+     * Level 1 changes nothing: Kafka 4 then writes all transaction states in the new format, which we use only where it is needed.
+     */
+    TRANSACTIONS("transaction.version", 2, "");
 
     private final String featureName;
     private final short maxLevel;
@@ -34,9 +39,14 @@ public enum ClusterFeature {
         return maxLevel;
     }
 
-    /** The type of its groups in ListGroups. */
+    /** The type of its groups in ListGroups; empty if it has none. */
     public String groupType() {
         return groupType;
+    }
+
+    /** Whether it comes on without an operator. Transactions do not, because producers would use them without being asked to. */
+    boolean isAutomatic() {
+        return this != TRANSACTIONS;
     }
 
     public static Optional<ClusterFeature> named(String name) {
@@ -45,7 +55,7 @@ public enum ClusterFeature {
 
     /**
      * Whether a broker with these settings serves it. Below protocol 3.5, the cluster may go back to a release of Apache Kafka
-     * that loses the committed offsets of a whole partition when it finds one of the new records.
+     * that loses the committed offsets or the transactions of a whole partition when it finds one of the new records.
      */
     public boolean isOfferedWith(KafkaConfig config) {
         boolean wanted =
@@ -54,6 +64,7 @@ public enum ClusterFeature {
                         config.get(GroupConfigs.GROUP_COORDINATOR_REBALANCE_PROTOCOLS)
                                 .contains(groupType);
                     case SHARE_GROUPS -> config.get(ShareGroupConfigs.GROUP_SHARE_ENABLE);
+                    case TRANSACTIONS -> true;
                 };
         return wanted && config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_5_IV0);
     }

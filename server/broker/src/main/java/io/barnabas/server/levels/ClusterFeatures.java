@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This broker's view of the features. It enables a feature by itself once every broker that is registered or has a replica
- * offers it. It never disables one, because that would end running consumers. Any thread may call it.
+ * This broker's view of the features. It enables the features of groups by itself once every broker that is registered or has a replica
+ * offers them. It never disables one, because that would end running consumers. Any thread may call it.
  */
 public final class ClusterFeatures implements ConfigChangeListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFeatures.class);
@@ -175,7 +175,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
             }
             return validateOnly
                     ? CompletableFuture.completedFuture(null)
-                    : store(stored -> FeatureLevels.change(stored, Map.of(feature, level)));
+                    : store(stored -> FeatureLevels.change(stored, Map.of(feature, level), time.milliseconds()));
         });
     }
 
@@ -185,7 +185,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
 
     /** Enables the features that have never been on, if nothing is in their way. Never fails: the next check tries again. */
     private CompletableFuture<Void> check() {
-        List<String> waiting = names(feature -> !levels.levels().containsKey(feature));
+        List<String> waiting = names(feature -> feature.isAutomatic() && !levels.levels().containsKey(feature));
         if (waiting.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -214,14 +214,14 @@ public final class ClusterFeatures implements ConfigChangeListener {
      * Returns the levels with these features enabled. It skips those that have a level: an operator may have disabled one since the check
      * began.
      */
-    private static Map<String, String> enable(Map<String, String> stored, List<String> names) {
+    private Map<String, String> enable(Map<String, String> stored, List<String> names) {
         Map<ClusterFeature, Short> changes = new EnumMap<>(ClusterFeature.class);
         for (ClusterFeature feature : ClusterFeature.values()) {
             if (names.contains(feature.featureName()) && !stored.containsKey(feature.featureName())) {
                 changes.put(feature, feature.maxLevel());
             }
         }
-        return FeatureLevels.change(stored, changes);
+        return FeatureLevels.change(stored, changes, time.milliseconds());
     }
 
     private Optional<String> brokerThatIsDown() {

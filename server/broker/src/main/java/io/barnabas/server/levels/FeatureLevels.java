@@ -7,14 +7,15 @@ import java.util.TreeMap;
 /**
  * The stored levels of the features.
  *
- * @param levels a feature that is missing has never been on, and is enabled as soon as possible. One with level 0 was disabled
- *     by an operator
+ * @param levels a feature that is missing has never been on. One with level 0 was disabled
  * @param epoch increases with every change; 0 before the first
+ * @param transactionsEpoch the epoch at which {@code transaction.version} was last set; 0 if it never was
  */
-public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch) {
-    public static final FeatureLevels NONE = new FeatureLevels(Map.of(), 0);
+public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch, long transactionsEpoch) {
+    public static final FeatureLevels NONE = new FeatureLevels(Map.of(), 0, 0);
 
     private static final String EPOCH = "epoch";
+    private static final String TRANSACTIONS_EPOCH = "transactions.epoch";
 
     public short of(ClusterFeature feature) {
         return levels.getOrDefault(feature, (short) 0);
@@ -29,15 +30,25 @@ public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch) {
         Map<ClusterFeature, Short> levels = new EnumMap<>(ClusterFeature.class);
         stored.forEach((name, level) ->
                 ClusterFeature.named(name).ifPresent(feature -> levels.put(feature, Short.valueOf(level))));
-        return new FeatureLevels(levels, Long.parseLong(stored.getOrDefault(EPOCH, "0")));
+        return new FeatureLevels(levels, Long.parseLong(stored.getOrDefault(EPOCH, "0")), Long.parseLong(stored.getOrDefault(TRANSACTIONS_EPOCH, "0")));
     }
 
-    /** Returns what to store after a change. It keeps the features of newer releases. */
-    static Map<String, String> change(Map<String, String> stored, Map<ClusterFeature, Short> changes) {
+    /**
+     * Returns what to store after a change. It keeps the features of newer releases.
+     *
+     * <p>A producer ignores {@code transaction.version} unless the epoch is the highest that it has ever seen. It may have seen that of
+     * Apache's brokers, or ours before ZooKeeper was restored. So setting this feature raises the epoch to the time, even if the level stays.
+     */
+    static Map<String, String> change(Map<String, String> stored, Map<ClusterFeature, Short> changes, long nowMs) {
         Map<String, String> changed = new TreeMap<>(stored);
         changes.forEach((feature, level) -> changed.put(feature.featureName(), level.toString()));
-        if (!changed.equals(stored)) {
-            changed.put(EPOCH, Long.toString(decode(stored).epoch + 1));
+        long next = decode(stored).epoch + 1;
+        if (changes.containsKey(ClusterFeature.TRANSACTIONS)) {
+            String epoch = Long.toString(Math.max(next, nowMs));
+            changed.put(EPOCH, epoch);
+            changed.put(TRANSACTIONS_EPOCH, epoch);
+        } else if (!changed.equals(stored)) {
+            changed.put(EPOCH, Long.toString(next));
         }
         return changed;
     }
