@@ -27,6 +27,7 @@ public final class RequestHandlers {
     private final Auditor auditor;
     private final ClientQuotas quotas;
     private final PluginHost plugins;
+    private final Supplier<FeatureLevels> features;
 
     /** Builds the table without quotas, plugins and feature levels. */
     public RequestHandlers(
@@ -67,6 +68,7 @@ public final class RequestHandlers {
         this.auditor = auditor;
         this.quotas = quotas;
         this.plugins = plugins;
+        this.features = features;
         List<RequestHandler<?>> sorted = new ArrayList<>(handlers);
         sorted.add(new ApiVersionsHandler(handlers, features));
         sorted.sort(Comparator.comparingInt(handler -> handler.apiKey().id));
@@ -113,6 +115,11 @@ public final class RequestHandlers {
     /** The plugin host, on whose threads the authorizer and the quota callback may block. */
     public PluginHost plugins() {
         return plugins;
+    }
+
+    /** The levels that ApiVersions reports. */
+    public Supplier<FeatureLevels> features() {
+        return features;
     }
 
     /** All handlers, by API key. */

@@ -59,6 +59,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private final ListenerEndpoint listener;
     private final int index;
     final long number;
+    final LevelWatch levels;
     private final ConnectionMemory memory;
     private final FrameAccumulator accumulator;
     private final FrameReceiveAllocator receiveAllocator;
@@ -90,6 +91,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         this.listener = listener;
         this.index = index;
         this.number = channel.attr(AcceptGate.NUMBER).get();
+        this.levels = new LevelWatch(services.handlers().features());
         this.memory = new ConnectionMemory(
                 services.memory().uncounted(), () -> Loop.tryExecute(channel.eventLoop(), this::onMemoryGranted));
         this.accumulator =
@@ -235,6 +237,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     private void add(InFlightRequest request) {
         orderer.add(request);
+        levels.onRequest(request.apiKey(), request.apiVersion(), request.request());
         metrics.onReceived();
         receiveAllocator.onRequest();
         timer.begin(request);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the connections of one event loop with a single timer. It closes those that are idle or take too long to log in, and those
- * that hold memory which others wait for. Used only on that event loop.
+ * that hold memory which others wait for. It also makes producers reconnect that have missed a level. Used only on that event loop.
  *
  * <p>A sweep counts as at most {@link #INTERVAL_MS}. A longer gap means that the process was paused or the thread was blocked, and no
  * client could make progress meanwhile.
@@ -78,6 +78,9 @@ final class ConnectionSweeper implements Runnable {
             try {
                 connection.sweep(elapsedNs);
                 connection.gate().sweep(elapsedNs);
+                if (connection.levels.needsReconnect()) {
+                    connection.drain();
+                }
             } catch (RuntimeException | Error e) {
                 // It would cancel the timer of all connections.
                 connection.closeAfter(e);

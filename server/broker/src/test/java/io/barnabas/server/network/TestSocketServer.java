@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** A socket server on a free port, with a handler for every API that a ZooKeeper-mode broker has. */
 final class TestSocketServer implements AutoCloseable {
@@ -77,7 +78,7 @@ final class TestSocketServer implements AutoCloseable {
                         builder.auditor,
                         builder.quotas,
                         builder.plugins,
-                        () -> FeatureLevels.NONE),
+                        builder.levels),
                 builder.time,
                 builder.transport,
                 builder.sweepIntervalMs,
@@ -141,6 +142,7 @@ final class TestSocketServer implements AutoCloseable {
         private ListenerSecurity security = ListenerSecurity.PLAINTEXT;
         private ClientQuotas quotas = new ClientQuotas(QuotaWindows.DEFAULT, QuotaWindows.DEFAULT, Time.SYSTEM);
         private PluginHost plugins;
+        private Supplier<FeatureLevels> levels = () -> FeatureLevels.NONE;
         private NetworkTransport transport = NetworkTransport.best();
         private Time time = Time.SYSTEM;
         private ConnectionLimits connectionLimits = ConnectionLimits.DEFAULT;
@@ -203,6 +205,11 @@ final class TestSocketServer implements AutoCloseable {
 
         Builder plugins(PluginHost host) {
             this.plugins = host;
+            return this;
+        }
+
+        Builder levels(Supplier<FeatureLevels> newLevels) {
+            this.levels = newLevels;
             return this;
         }
 
