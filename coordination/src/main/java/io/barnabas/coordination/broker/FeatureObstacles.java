@@ -64,7 +64,8 @@ final class FeatureObstacles {
             if (!served.contains(feature)) {
                 obstacles.putIfAbsent(
                         feature,
-                        "broker " + id + " does not offer it. That needs inter.broker.protocol.version 3.5 or later,"
+                        "broker " + id
+                                + " does not offer it. That needs a release that has it, inter.broker.protocol.version 3.5 or later,"
                                 + " and neither group.coordinator.rebalance.protocols nor group.share.enable may exclude it");
             }
         }

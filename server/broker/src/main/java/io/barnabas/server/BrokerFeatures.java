@@ -86,7 +86,7 @@ public final class BrokerFeatures {
                 new TokenFeature(context),
                 new AuditFeature(auditor),
                 new ClientsFeature(context),
-                new CoreFeatures.ReplicaChecks(context, storage.logs(), storage.logManager()),
+                new CoreFeatures.ReplicaChecks(context, storage.logs(), storage.logManager(), levels),
                 new RestartFeature(context, storage.logManager()),
                 new BalancerFeature(context)));
         if (storage.store() != null) {

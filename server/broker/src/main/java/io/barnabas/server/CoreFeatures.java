@@ -19,6 +19,7 @@ import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.StrayLogs;
 import io.barnabas.storage.manager.LogManager;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The services of the core that start and stop among the features. */
@@ -83,7 +84,7 @@ public final class CoreFeatures {
         private final StrayLogs strays;
         private final BrokerProblems problems;
 
-        ReplicaChecks(FeatureContext context, PartitionLogs logs, LogManager logManager) {
+        ReplicaChecks(FeatureContext context, PartitionLogs logs, LogManager logManager, ClusterFeatures levels) {
             ReplicaManager replicas = context.replicaManager();
             this.context = context;
             this.leaders = context.brokerClient("stray-logs");
@@ -103,6 +104,7 @@ public final class CoreFeatures {
                     context.coordination()::connectionProblem,
                     context.time(),
                     context.coordination()::isRestored,
+                    () -> Optional.ofNullable(levels.levels().transactionsObstacle()),
                     context.metrics());
         }
 

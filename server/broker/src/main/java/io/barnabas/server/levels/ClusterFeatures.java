@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -31,7 +32,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This broker's view of the features. It enables the features of groups by itself once every broker that is registered or has a replica
- * offers them. It never disables one, because that would end running consumers. Any thread may call it.
+ * offers them. It never disables one, because that would end running consumers.
+ *
+ * <p>With {@code transaction.version} it is the other way round. Producers fail at a broker that lacks it, and survive when it goes off.
+ *
+ * <p>Any thread may call it.
  */
 public final class ClusterFeatures implements ConfigChangeListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFeatures.class);
@@ -61,6 +66,9 @@ public final class ClusterFeatures implements ConfigChangeListener {
     /** The obstacles of enabled features that the log has named. */
     private Map<String, String> warned = Map.of();
 
+    /** Whether a broker may have joined that cannot serve {@code transaction.version}. */
+    private final AtomicBoolean mustCheckTransactions = new AtomicBoolean();
+
     public ClusterFeatures(
             KafkaConfig config,
             ClusterCoordination coordination,
@@ -86,6 +94,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
                         .getAndSet(image.brokers().keySet())
                         .containsAll(image.brokers().keySet());
                 scheduler.execute(() -> {
+                    mustCheckTransactions.compareAndSet(false, joined);
                     check();
                     if (joined) {
                         warnOfObstacles(groups);
@@ -183,9 +192,36 @@ public final class ClusterFeatures implements ConfigChangeListener {
         return coordination.configStore().alter(ConfigEntity.features(), change).thenAccept(this::apply);
     }
 
-    /** Enables the features that have never been on, if nothing is in their way. Never fails: the next check tries again. */
+    /** Never fails: the next check tries again. */
     private CompletableFuture<Void> check() {
-        List<String> waiting = names(feature -> feature.isAutomatic() && !levels.levels().containsKey(feature));
+        return CompletableFuture.allOf(checkTransactions(), checkWaiting());
+    }
+
+    /** Disables {@code transaction.version} if a registered broker does not offer it. */
+    private CompletableFuture<Void> checkTransactions() {
+        if (levels.of(ClusterFeature.TRANSACTIONS) == 0 || !mustCheckTransactions.getAndSet(false)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        String name = ClusterFeature.TRANSACTIONS.featureName();
+        return coordination
+                .featureObstacles(List.of(name), false)
+                .thenCompose(found -> {
+                    String obstacle = found.get(name);
+                    return obstacle == null
+                            ? CompletableFuture.completedFuture(null)
+                            : store(stored -> FeatureLevels.withoutTransactions(stored, obstacle, time.milliseconds()));
+                })
+                .exceptionally(thrown -> {
+                    mustCheckTransactions.set(true);
+                    LOG.warn("Could not check whether {} can stay on. Trying again later: {}", name, thrown.toString());
+                    return null;
+                });
+    }
+
+    /** Enables the features that have never been on, if nothing is in their way. */
+    private CompletableFuture<Void> checkWaiting() {
+        List<String> waiting =
+                names(feature -> feature.isAutomatic() && !levels.levels().containsKey(feature));
         if (waiting.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -233,7 +269,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
     }
 
     private void warnOfObstacles(Groups groups) {
-        List<String> enabled = names(feature -> levels.of(feature) > 0);
+        List<String> enabled = names(feature -> feature.isAutomatic() && levels.of(feature) > 0);
         if (enabled.isEmpty()) {
             return;
         }
@@ -282,8 +318,17 @@ public final class ClusterFeatures implements ConfigChangeListener {
         FeatureLevels next = FeatureLevels.decode(stored);
         // The result of this broker's own write can arrive after the notification of a later one.
         if (next.epoch() > levels.epoch()) {
+            boolean setsTransactions = next.transactionsEpoch() != levels.transactionsEpoch();
             levels = next;
             LOG.info("The levels of the cluster's features are {}", new TreeMap<>(stored));
+            // A broker can join between an operator's check and the write.
+            mustCheckTransactions.compareAndSet(false, setsTransactions);
+            if (setsTransactions && next.transactionsObstacle() != null) {
+                LOG.warn(
+                        "The feature transaction.version was switched off, because {}. A delayed request can tear a"
+                                + " transaction until an operator switches it on again. See docs/mixed-clusters.md",
+                        next.transactionsObstacle());
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.server.levels;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored levels of the features.
@@ -10,12 +11,14 @@ import java.util.TreeMap;
  * @param levels a feature that is missing has never been on. One with level 0 was disabled
  * @param epoch increases with every change; 0 before the first
  * @param transactionsEpoch the epoch at which {@code transaction.version} was last set; 0 if it never was
+ * @param transactionsObstacle the reason why a broker has switched {@code transaction.version} off; null once an operator has set it
  */
-public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch, long transactionsEpoch) {
-    public static final FeatureLevels NONE = new FeatureLevels(Map.of(), 0, 0);
+public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch, long transactionsEpoch, @Nullable String transactionsObstacle) {
+    public static final FeatureLevels NONE = new FeatureLevels(Map.of(), 0, 0, null);
 
     private static final String EPOCH = "epoch";
     private static final String TRANSACTIONS_EPOCH = "transactions.epoch";
+    private static final String TRANSACTIONS_OBSTACLE = "transactions.obstacle";
 
     public short of(ClusterFeature feature) {
         return levels.getOrDefault(feature, (short) 0);
@@ -30,7 +33,7 @@ public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch, long 
         Map<ClusterFeature, Short> levels = new EnumMap<>(ClusterFeature.class);
         stored.forEach((name, level) ->
                 ClusterFeature.named(name).ifPresent(feature -> levels.put(feature, Short.valueOf(level))));
-        return new FeatureLevels(levels, Long.parseLong(stored.getOrDefault(EPOCH, "0")), Long.parseLong(stored.getOrDefault(TRANSACTIONS_EPOCH, "0")));
+        return new FeatureLevels(levels, Long.parseLong(stored.getOrDefault(EPOCH, "0")), Long.parseLong(stored.getOrDefault(TRANSACTIONS_EPOCH, "0")), stored.get(TRANSACTIONS_OBSTACLE));
     }
 
     /**
@@ -47,9 +50,20 @@ public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch, long 
             String epoch = Long.toString(Math.max(next, nowMs));
             changed.put(EPOCH, epoch);
             changed.put(TRANSACTIONS_EPOCH, epoch);
+            changed.remove(TRANSACTIONS_OBSTACLE);
         } else if (!changed.equals(stored)) {
             changed.put(EPOCH, Long.toString(next));
         }
+        return changed;
+    }
+
+    /** Returns what to store when a broker cannot serve {@code transaction.version}. Only the first broker that notices changes it. */
+    static Map<String, String> withoutTransactions(Map<String, String> stored, String obstacle, long nowMs) {
+        if (decode(stored).of(ClusterFeature.TRANSACTIONS) == 0) {
+            return stored;
+        }
+        Map<String, String> changed = change(stored, Map.of(ClusterFeature.TRANSACTIONS, (short) 0), nowMs);
+        changed.put(TRANSACTIONS_OBSTACLE, obstacle);
         return changed;
     }
 }

@@ -61,6 +61,7 @@ public final class BrokerProblems {
     private final Supplier<Optional<String>> zooKeeper;
     private final Time time;
     private final BooleanSupplier isRestored;
+    private final Supplier<Optional<String>> transactionsObstacle;
     private final Metrics metrics;
 
     /**
@@ -68,6 +69,7 @@ public final class BrokerProblems {
      *
      * @param zooKeeper tells why ZooKeeper cannot be used
      * @param isRestored tells whether the broker has started on an old copy of ZooKeeper's data
+     * @param transactionsObstacle tells why the brokers have switched {@code transaction.version} off
      */
     public BrokerProblems(
             ReplicaManager replicas,
@@ -76,6 +78,7 @@ public final class BrokerProblems {
             Supplier<Optional<String>> zooKeeper,
             Time time,
             BooleanSupplier isRestored,
+            Supplier<Optional<String>> transactionsObstacle,
             Metrics metrics) {
         this.replicas = replicas;
         this.logs = logs;
@@ -83,6 +86,7 @@ public final class BrokerProblems {
         this.zooKeeper = zooKeeper;
         this.time = time;
         this.isRestored = isRestored;
+        this.transactionsObstacle = transactionsObstacle;
         this.metrics = metrics;
         metrics.gauge(
                 MetricName.of("kafka.log", "LogManager", "StrayLogCount"),
@@ -101,7 +105,7 @@ public final class BrokerProblems {
                                 List.of(remainingLogs(), gaps(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
-                                List.of(oldZooKeeper(), unconfirmedSettings(), fullHeap()))
+                                List.of(oldZooKeeper(), unconfirmedSettings(), fullHeap(), unprotectedTransactions()))
                         .flatMap(List::stream)
                         .filter(problem -> problem.count() > 0)
                         .toList());
@@ -383,6 +387,21 @@ public final class BrokerProblems {
                         + " Its logs/server.log names them. Give the brokers more heap with KAFKA_HEAP_OPTS, delete"
                         + " unused groups, or lower producer.id.expiration.ms. See docs/sizing.md.");
         replicas.producerMemory().shortage().ifPresent(use -> add(problem.setOutage(true), "", use));
+        return problem;
+    }
+
+    private DescribedProblem unprotectedTransactions() {
+        DescribedProblem problem = problem(
+                "Transactions without protection",
+                "A delayed request can tear a transaction, and producers that still use version 2 fail at that broker."
+                        + " See \"If an Apache broker joins later\" in docs/mixed-clusters.md.",
+                "# When all brokers offer the feature again",
+                "bin/kafka-features.sh --bootstrap-server HOST:PORT upgrade --feature transaction.version=2",
+                "# Or accept that it is off",
+                "bin/kafka-features.sh --bootstrap-server HOST:PORT disable --feature transaction.version");
+        transactionsObstacle
+                .get()
+                .ifPresent(reason -> add(problem, "", "transaction.version was switched off, because " + reason));
         return problem;
     }
 

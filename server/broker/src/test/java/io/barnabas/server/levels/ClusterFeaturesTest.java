@@ -1,6 +1,7 @@
 package io.barnabas.server.levels;
 
 import static io.barnabas.server.levels.ClusterFeature.CONSUMER_GROUPS;
+import static io.barnabas.server.levels.ClusterFeature.TRANSACTIONS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -12,6 +13,8 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.UpdateFeaturesRequestData;
 import io.barnabas.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import io.barnabas.common.message.UpdateFeaturesResponseData;
+import io.barnabas.common.message.UpdateMetadataRequestData;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
@@ -54,10 +57,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Brokers on the store in memory, which answers at once. */
 class ClusterFeaturesTest {
-    private static final String NAME = CONSUMER_GROUPS.featureName();
-
     private final InMemoryMetadataServer server = new InMemoryMetadataServer(Runnable::run, () -> 0);
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
+    private final MetadataCache metadata = new MetadataCache();
     private final List<AutoCloseable> open = new ArrayList<>();
 
     private record Started(ClusterCoordination coordination, ClusterFeatures features) {
@@ -73,8 +75,12 @@ class ClusterFeaturesTest {
 
         /** Returns the error message, or null. */
         String update(int level, int upgradeType) {
+            return update(CONSUMER_GROUPS, level, upgradeType);
+        }
+
+        String update(ClusterFeature feature, int level, int upgradeType) {
             FeatureUpdateKey update = new FeatureUpdateKey()
-                    .setFeature(NAME)
+                    .setFeature(feature.featureName())
                     .setMaxVersionLevel((short) level)
                     .setUpgradeType((byte) upgradeType);
             UpdateFeaturesResponseData response = new FakeContext(ApiKeys.UPDATE_FEATURES, 1)
@@ -126,8 +132,7 @@ class ClusterFeaturesTest {
         coordination
                 .registerBroker(registration(id), new BrokerStart(1, List.of(), ClusterFeature.offeredWith(config)))
                 .join();
-        ClusterFeatures features =
-                new ClusterFeatures(config, coordination, new MetadataCache(), scheduler, Time.SYSTEM);
+        ClusterFeatures features = new ClusterFeatures(config, coordination, metadata, scheduler, Time.SYSTEM);
         features.start((feature, ids) -> {});
         features.loaded().join();
         return new Started(coordination, features);
@@ -237,5 +242,74 @@ class ClusterFeaturesTest {
         assertTrue(second.refusal().contains("kafka-features.sh upgrade --feature group.version=1"));
         assertNull(second.update(1, 1));
         assertTrue(first.isOn());
+    }
+
+    @Test
+    void shouldLeaveTransactionsToTheOperatorAndWaitForAllBrokers() {
+        // Given
+        Started broker = start(1);
+        MetadataStore apache = startApache(2);
+
+        // Then
+        assertFalse(broker.features().isOn(TRANSACTIONS));
+        assertEquals(
+                "The feature needs all brokers, but broker 2 runs Apache Kafka.", broker.update(TRANSACTIONS, 2, 1));
+
+        // When, then
+        apache.close();
+        assertNull(broker.update(TRANSACTIONS, 2, 1));
+        assertEquals(2, start(2).features().levels().of(TRANSACTIONS));
+    }
+
+    @Test
+    void shouldRaiseTheEpochAboveThatOfALostZooKeeperEvenIfTheLevelStays() {
+        // Given
+        Map<String, String> backup = Map.of("epoch", "1", "transaction.version", "0");
+        Map<String, String> lost = FeatureLevels.change(backup, Map.of(TRANSACTIONS, (short) 2), 1_000);
+
+        // When
+        Map<String, String> restored = FeatureLevels.change(backup, Map.of(TRANSACTIONS, (short) 0), 2_000);
+        Map<String, String> withLateClock = FeatureLevels.change(restored, Map.of(TRANSACTIONS, (short) 0), 5);
+
+        // Then
+        assertEquals(
+                List.of(1_000L, 2_000L, 2_001L),
+                Stream.of(lost, restored, withLateClock)
+                        .map(stored -> FeatureLevels.decode(stored).epoch())
+                        .toList());
+    }
+
+    @Test
+    void shouldSwitchTransactionsOffWhenABrokerOfApacheJoins() throws Exception {
+        // Given
+        Started broker = start(1);
+        broker.update(TRANSACTIONS, 2, 1);
+        announce(1);
+        FeatureLevels before = broker.features().levels();
+        assertEquals(2, before.of(TRANSACTIONS));
+
+        // When
+        startApache(2);
+        announce(1, 2);
+
+        // Then
+        FeatureLevels after = broker.features().levels();
+        assertEquals(0, after.of(TRANSACTIONS));
+        assertTrue(after.transactionsEpoch() > before.epoch());
+        assertEquals("broker 2 runs Apache Kafka", after.transactionsObstacle());
+        assertTrue(broker.isOn());
+
+        // When the operator accepts it, then
+        assertNull(broker.update(TRANSACTIONS, 0, 2));
+        assertNull(broker.features().levels().transactionsObstacle());
+    }
+
+    /** Sends the live brokers as the controller does, and waits for the check that follows. */
+    private void announce(Integer... ids) throws Exception {
+        metadata.update(new UpdateMetadataRequestData()
+                .setLiveBrokers(Stream.of(ids)
+                        .map(id -> new UpdateMetadataBroker().setId(id))
+                        .toList()));
+        scheduler.submit(() -> {}).get();
     }
 }

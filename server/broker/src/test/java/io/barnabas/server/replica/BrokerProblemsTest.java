@@ -39,6 +39,7 @@ class BrokerProblemsTest {
     private UnifiedLog log;
     private BrokerProblems problems;
     private boolean isRestored;
+    private String transactionsObstacle;
 
     @BeforeEach
     void start(@TempDir Path dir) throws IOException {
@@ -49,7 +50,14 @@ class BrokerProblemsTest {
         log.appendAsLeader(Batches.of("value"), 0);
         time.pass(1, TimeUnit.DAYS);
         problems = new BrokerProblems(
-                broker.manager, logs, broker.metadataCache, Optional::empty, time, () -> isRestored, broker.metrics);
+                broker.manager,
+                logs,
+                broker.metadataCache,
+                Optional::empty,
+                time,
+                () -> isRestored,
+                () -> Optional.ofNullable(transactionsObstacle),
+                broker.metrics);
     }
 
     @AfterEach
@@ -66,6 +74,13 @@ class BrokerProblemsTest {
 
         update("orders");
         assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldReportThatTheBrokersHaveSwitchedTransactionsOff() {
+        transactionsObstacle = "broker 2 runs Apache Kafka";
+
+        assertEquals(List.of("Transactions without protection"), titles());
     }
 
     @Test
