@@ -171,7 +171,12 @@ final class ConfigRecords {
     }
 
     private void addFeatures(FeatureLevels levels) {
-        String features = Stream.of(ClusterFeature.values())
+        // Producers read this level when they start, so it must be there from the first moment.
+        short transactions = levels.of(ClusterFeature.TRANSACTIONS);
+        if (transactions > 0) {
+            records.add(MetadataRecords.featureLevel(ClusterFeature.TRANSACTIONS.featureName(), transactions));
+        }
+        String features = Stream.of(ClusterFeature.CONSUMER_GROUPS, ClusterFeature.SHARE_GROUPS)
                 .filter(feature -> levels.of(feature) > 0)
                 .map(feature -> " --feature " + feature.featureName() + "=" + levels.of(feature))
                 .collect(Collectors.joining());

@@ -55,9 +55,13 @@ final class MetadataRecords {
     private MetadataRecords() {}
 
     static byte[] metadataVersion() {
+        return featureLevel("metadata.version", METADATA_VERSION);
+    }
+
+    static byte[] featureLevel(String feature, short level) {
         return encode(Type.FEATURE_LEVEL, out -> {
-            string(out, "metadata.version");
-            out.writeShort(METADATA_VERSION);
+            string(out, feature);
+            out.writeShort(level);
         });
     }
 

@@ -232,7 +232,8 @@ class KRaftExportCommandTest extends FixtureTest {
                         "message.timestamp.difference.max.ms",
                         "9"));
         cluster.config("topics/deleted", Map.of("retention.ms", "1"));
-        cluster.config("features/cluster", Map.of("group.version", "1", "share.version", "2"));
+        cluster.config(
+                "features/cluster", Map.of("group.version", "1", "share.version", "2", "transaction.version", "2"));
         var extra = Map.of("confluent.value.schema.validation", "true", "errors.deadletterqueue.group.enable", "true");
         cluster.put(ExtraTopicConfigZNode.path("t"), ExtraTopicConfigZNode.encode(TOPIC_ID, extra));
         cluster.put(ErasureZNode.path(TOPIC_ID), ErasureZNode.encode(erasure(Erasure.State.DONE)));
@@ -256,6 +257,7 @@ class KRaftExportCommandTest extends FixtureTest {
                 true,
                 MetadataRecords.config(
                         MetadataRecords.TOPIC_RESOURCE, "t", "errors.deadletterqueue.group.enable", "true"));
+        assertExported(true, MetadataRecords.featureLevel("transaction.version", (short) 2));
         assertExported(false, "deleted".getBytes(UTF_8));
     }
 
