@@ -3,6 +3,7 @@ package io.barnabas.tools.clients;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
+import io.barnabas.clients.admin.FeatureMetadata;
 import io.barnabas.common.Node;
 import io.barnabas.common.message.DescribeClientsResponseData;
 import io.barnabas.common.protocol.ApiException;
@@ -10,6 +11,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.clients.ClientList;
 import io.barnabas.feature.clients.ClientList.Unseen;
 import io.barnabas.feature.clients.ClientLoad;
+import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.tools.Hints;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
@@ -40,7 +42,7 @@ import picocli.CommandLine.Mixin;
             "kafka-clients.sh --bootstrap-server localhost:9092 --outdated"
         })
 public final class ClientsCommand extends AdminTool {
-    /** The exit code of {@code --outdated} if a client is outdated or may be. */
+    /** The exit code of {@code --outdated} and {@code --exposed} if there is such a client, or may be. */
     private static final int NOT_READY = 2;
 
     private static final CallOptions PER_BROKER = new CallOptions(5_000);
@@ -76,14 +78,25 @@ public final class ClientsCommand extends AdminTool {
                 if (refreshes && !options.json) {
                     out.print(isTerminal ? CLEAR_SCREEN : iteration > 1 ? System.lineSeparator() : "");
                 }
-                report.print(list, rows);
+                report.print(list, rows, options.exposed && hasSafeTransactions(admin));
                 // checkError flushes, and tells whether the reader of a pipe has gone.
                 if (out.checkError() || !refreshes || iteration == options.iterations) {
-                    return options.outdated && !(rows.isEmpty() && list.unseen().isEmpty()) ? NOT_READY : SUCCESS;
+                    return options.isCheck()
+                                    && !(rows.isEmpty() && list.unseen().isEmpty())
+                            ? NOT_READY
+                            : SUCCESS;
                 }
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(options.refreshSeconds));
             }
         }
+    }
+
+    private static boolean hasSafeTransactions(Admin admin) throws ExecutionException, InterruptedException {
+        FeatureMetadata.LevelRange level = admin.describeFeatures(CallOptions.DEFAULT)
+                .get()
+                .finalizedFeatures()
+                .get(ClusterFeature.TRANSACTIONS.featureName());
+        return level != null && level.maxVersion() >= ClusterFeature.TRANSACTIONS.maxLevel();
     }
 
     /** Finds brokers that are not running, too. The metadata names them only as replicas. */

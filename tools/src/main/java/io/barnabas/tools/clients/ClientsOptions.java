@@ -25,6 +25,12 @@ final class ClientsOptions {
     boolean outdated;
 
     @Option(
+            names = "--exposed",
+            description = "List the clients whose last transaction had version 1, which a delayed request can tear"
+                    + " (KIP-890). The exit code is as with --outdated.")
+    boolean exposed;
+
+    @Option(
             names = "--user",
             paramLabel = "REGEX",
             description = "Only this user, without User: in front. Each REGEX must match the whole name.")
@@ -68,7 +74,8 @@ final class ClientsOptions {
     @Option(
             names = "--limit",
             paramLabel = "ROWS",
-            description = "The most rows to print, or 0 for all. The default is 20, and 0 with --json or --outdated.")
+            description =
+                    "The most rows to print, or 0 for all. The default is 20, and 0 with --json, --outdated or --exposed.")
     Integer limit;
 
     @Option(names = "--refresh", paramLabel = "SECONDS", description = "Print the list again and again, until Ctrl-C.")
@@ -90,6 +97,7 @@ final class ClientsOptions {
     /** @throws UsageException when the options do not go together */
     void check(GivenOptions given) {
         given.require("bootstrap-server");
+        given.exclude("outdated", "exposed");
         if (given.has("iterations") && refreshSeconds == null) {
             throw new UsageException("--iterations needs --refresh");
         }
@@ -101,6 +109,11 @@ final class ClientsOptions {
         }
     }
 
+    /** Whether each listed client is a finding. */
+    boolean isCheck() {
+        return outdated || exposed;
+    }
+
     List<ClientField> fields() {
         return groupBy == null
                 ? List.of(ClientField.values())
@@ -108,7 +121,7 @@ final class ClientsOptions {
     }
 
     int maxRows() {
-        int rows = limit != null ? limit : json || outdated ? 0 : DEFAULT_LIMIT;
+        int rows = limit != null ? limit : json || isCheck() ? 0 : DEFAULT_LIMIT;
         return rows == 0 ? Integer.MAX_VALUE : rows;
     }
 
@@ -118,6 +131,7 @@ final class ClientsOptions {
                 && matches(address, client.name(ClientField.ADDRESS))
                 && matches(software, client.name(ClientField.SOFTWARE))
                 && (topic == null || client.topics().stream().anyMatch(each -> matches(topic, each.getKey())))
+                && (!exposed || client.isExposed())
                 && !(noBrokers && client.isBroker());
     }
 

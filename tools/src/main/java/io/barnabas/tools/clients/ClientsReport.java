@@ -25,15 +25,20 @@ final class ClientsReport extends Report {
         this.options = options;
     }
 
-    void print(ClientList list, List<ClientLoad> rows) {
+    /** @param isFeatureOn whether {@code transaction.version} has level 2; used only with {@code --exposed} */
+    void print(ClientList list, List<ClientLoad> rows, boolean isFeatureOn) {
         List<ClientLoad> shown = rows.subList(0, Math.min(rows.size(), options.maxRows()));
         if (options.json) {
-            out.println(ascii(json(list, shown).toString()));
+            out.println(ascii(json(list, shown, isFeatureOn).toString()));
             return;
         }
-        out.println(options.outdated ? outdatedSummary(list, rows) : summary(list, rows));
+        if (options.exposed) {
+            out.println(exposedSummary(list, rows, isFeatureOn));
+        } else {
+            out.println(options.outdated ? outdatedSummary(list, rows) : summary(list, rows));
+        }
         list.warnings().forEach(out::println);
-        table(shown, columns(shown));
+        table(shown, columns(shown, isFeatureOn));
         if (shown.size() < rows.size()) {
             out.println(count(rows.size() - shown.size(), "more row") + ". --limit 0 prints all.");
         }
@@ -54,18 +59,29 @@ final class ClientsReport extends Report {
                 + " on " + count(list.brokerIds().size(), "broker") + ".\n" + list.uptimeText();
     }
 
-    private List<Column<ClientLoad>> columns(List<ClientLoad> rows) {
+    private String exposedSummary(ClientList list, List<ClientLoad> rows, boolean isFeatureOn) {
+        return "A delayed request can tear transactions of "
+                + count(rows.size(), options.groupBy == null ? "client" : "group") + " on "
+                + count(list.brokerIds().size(), "broker") + ". Clients that are idle for 10 minutes are not known."
+                + "\nThe feature transaction.version is " + (isFeatureOn ? "on" : "off")
+                + ". See docs/transactions.md.";
+    }
+
+    private List<Column<ClientLoad>> columns(List<ClientLoad> rows, boolean isFeatureOn) {
         List<Column<ClientLoad>> columns = new ArrayList<>();
         for (ClientField field : options.fields()) {
             columns.add(new Column<>(title(field), row -> shorten(row.text(field))));
         }
         for (ClientMeasure measure :
-                options.outdated ? List.of(ClientMeasure.REQUESTS) : List.of(ClientMeasure.values())) {
+                options.isCheck() ? List.of(ClientMeasure.REQUESTS) : List.of(ClientMeasure.values())) {
             columns.add(new Column<>(title(measure), row -> row.text(measure)));
         }
         columns.add(new Column<>("SEEN", ClientLoad::lastSeenText));
         if (options.outdated) {
             columns.add(new Column<>("REFUSED", ClientLoad::outdatedText));
+        }
+        if (options.exposed) {
+            columns.add(new Column<>("REASON", row -> row.exposureText(isFeatureOn)));
         }
         columns.add(new Column<>("TOPICS", row -> row.topicsText(MAX_TOPICS)));
         if (rows.stream().anyMatch(row -> row.lastError() != null)) {
@@ -86,16 +102,18 @@ final class ClientsReport extends Report {
                 : name.substring(0, kept) + "..." + name.substring(name.length() - kept);
     }
 
-    private JsonObject json(ClientList list, List<ClientLoad> rows) {
+    private JsonObject json(ClientList list, List<ClientLoad> rows, boolean isFeatureOn) {
         return new JsonObject()
                 .with("timestampMs", System.currentTimeMillis())
                 .with("brokers", list.brokerIds())
                 .with("unseenBrokers", list.unseen())
                 .with("minUptimeMs", list.uptimeMs())
-                .with("clients", rows.stream().map(this::json).toList());
+                .with(
+                        "clients",
+                        rows.stream().map(row -> json(row, isFeatureOn)).toList());
     }
 
-    private JsonObject json(ClientLoad row) {
+    private JsonObject json(ClientLoad row, boolean isFeatureOn) {
         JsonObject json = new JsonObject();
         options.fields()
                 .forEach(field ->
@@ -113,6 +131,9 @@ final class ClientsReport extends Report {
                 .with("throttleMs", Math.round(row.value(ClientMeasure.THROTTLE)))
                 .with("idleMs", row.idleMs())
                 .with("topicBytesPerSec", topics);
+        if (options.exposed) {
+            json.with("reason", row.exposureText(isFeatureOn));
+        }
         return options.outdated ? json.with("refusedVersions", row.outdatedApis()) : json;
     }
 

@@ -171,6 +171,30 @@ class ClientsCommandTest {
     }
 
     @Test
+    void shouldListTheClientsWhoseLastTransactionHadVersion1() {
+        assertEquals(0, run("--exposed --broker 1 --broker 2"));
+
+        // When
+        onFirst.add(client("carol", "rdkafka", 2).setEndTxnVersion((short) 1));
+        onFirst.add(client("dave", "java", 1).setEndTxnVersion((short) 4));
+        onFirst.add(client("erin", "switched", 1).setEndTxnVersion((short) 5));
+        onSecond.add(client("erin", "switched", 1).setEndTxnVersion((short) 4).setEndTxnAgeMs(9));
+
+        // Then
+        assertEquals(2, run("--exposed --broker 1 --broker 2"));
+        assertEquals(
+                """
+                A delayed request can tear transactions of 2 clients on 2 brokers. Clients that are idle for 10 minutes are not known.
+                The feature transaction.version is off. See docs/transactions.md.
+
+                USER   CLIENT-ID  ADDRESS   SOFTWARE    REQUESTS  SEEN  REASON       TOPICS
+                carol  rdkafka    10.0.0.1  sarama 1.0  20/s      now   old client
+                dave   java       10.0.0.1  sarama 1.0  10/s      now   feature off
+                """,
+                out());
+    }
+
+    @Test
     void shouldFailIfNoBrokerCanBeSeen() {
         assertEquals(1, run("--broker 3"));
 

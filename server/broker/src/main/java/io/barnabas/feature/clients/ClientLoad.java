@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The load of one client, or of a group of clients, on all brokers. Methods that end with "text" are safe to print on a terminal. */
 public final class ClientLoad {
+    /** The version of EndTxn that transactions of version 2 use. Their clients send the one before while the feature is off. */
+    private static final short SAFE_END_TXN = 5;
+
     /** The first entry, whose names stand for all. */
     private final DescribedClient first;
 
@@ -26,6 +29,8 @@ public final class ClientLoad {
     private boolean isBroker = true;
     private long idleMs = Long.MAX_VALUE;
     private short lastError;
+    private short endTxnVersion = -1;
+    private long endTxnAgeMs = Long.MAX_VALUE;
 
     ClientLoad(DescribedClient first) {
         this.first = first;
@@ -49,6 +54,10 @@ public final class ClientLoad {
         brokerIds.add(brokerId);
         isBroker &= entry.isBroker();
         idleMs = Math.min(idleMs, entry.idleMs());
+        if (entry.endTxnVersion() >= 0 && entry.endTxnAgeMs() < endTxnAgeMs) {
+            endTxnVersion = entry.endTxnVersion();
+            endTxnAgeMs = entry.endTxnAgeMs();
+        }
     }
 
     /** The name as the client has sent it, or null for a sum of clients that the brokers no longer tell apart. */
@@ -70,6 +79,19 @@ public final class ClientLoad {
     /** The APIs that it has used in a version that Kafka 4 refuses, with the oldest version. */
     public SortedMap<String, Short> outdatedApis() {
         return outdatedApis;
+    }
+
+    /** Whether its last transaction had version 1, which a delayed request can tear. */
+    public boolean isExposed() {
+        return endTxnVersion >= 0 && endTxnVersion < SAFE_END_TXN;
+    }
+
+    /** Says why it {@link #isExposed}, as far as its requests show that. */
+    public String exposureText(boolean isFeatureOn) {
+        if (endTxnVersion < SAFE_END_TXN - 1) {
+            return "old client";
+        }
+        return isFeatureOn ? "old client, or not switched yet" : "feature off";
     }
 
     /** The brokers that have served it. */

@@ -52,6 +52,8 @@ final class ClientUsage implements IntConsumer {
     private long throttledUntilMs;
     private short lastError;
     private boolean isBroker;
+    private short endTxnVersion = -1;
+    private long endTxnMs;
 
     // The results for the response that is being counted.
     private boolean hasError;
@@ -82,6 +84,10 @@ final class ClientUsage implements IntConsumer {
         processingNs.add(timeNs);
         weight += REQUEST_NS + timeNs + requestBytes + request.responseBytes();
         lastRequestMs = nowMs;
+        if (request.context().apiKey() == ApiKeys.END_TXN) {
+            endTxnVersion = request.context().apiVersion();
+            endTxnMs = nowMs;
+        }
         if (request.throttleMs() > 0) {
             lastThrottleMs = request.throttleMs();
             throttledUntilMs = nowMs + lastThrottleMs;
@@ -163,6 +169,10 @@ final class ClientUsage implements IntConsumer {
         topics.add(other.topics);
         other.outdatedApis.forEach(this::recordOutdated);
         weight += other.weight;
+        if (other.endTxnVersion >= 0 && other.endTxnMs >= endTxnMs) {
+            endTxnVersion = other.endTxnVersion;
+            endTxnMs = other.endTxnMs;
+        }
         if (other.lastError != 0 && (lastError == 0 || other.lastRequestMs >= lastRequestMs)) {
             lastError = other.lastError;
         }
@@ -198,6 +208,8 @@ final class ClientUsage implements IntConsumer {
                 .setErrorRate(errorRate)
                 .setLastError(errorRate > 0 ? lastError : 0)
                 .setLastThrottleMs(nowMs - throttledUntilMs <= RecentSum.periodMs(nowMs) ? lastThrottleMs : 0)
+                .setEndTxnVersion(endTxnVersion)
+                .setEndTxnAgeMs(endTxnVersion < 0 ? 0 : nowMs - endTxnMs)
                 .setTopics(topics.describe(nowMs));
         outdatedApis.forEach((api, version) ->
                 client.outdatedApis().add(new OutdatedApi().setName(api.name).setVersion(version)));

@@ -347,4 +347,18 @@ class ClientTrackerTest {
             assertFalse(keys.add(key.copy()));
         }
     }
+
+    @Test
+    void shouldKnowTheVersionOfTheLastTransaction() {
+        // When
+        send("alice", "app", ApiKeys.END_TXN, 3);
+        send("alice", "app", ApiKeys.END_TXN, 4);
+        time.pass(2, SECONDS);
+        send("alice", "app");
+
+        // Then
+        var client = tracker.describe(false).clients().get(0);
+        assertEquals(4, client.endTxnVersion());
+        assertEquals(2_000, client.endTxnAgeMs());
+    }
 }
