@@ -80,6 +80,12 @@ final class TransactionLogDecoder implements RecordDecoder {
         }
         text.ascii("],txnLastUpdateTimestamp=").number(value.transactionLastUpdateTimestampMs());
         text.ascii(",txnTimeoutMs=").number(value.transactionTimeoutMs());
+        // Only transactions of version 2 have these, so other lines stay as in Apache Kafka 3.9.
+        if (value.clientTransactionVersion() > 0) {
+            text.ascii(",clientTransactionVersion=").number(value.clientTransactionVersion());
+            text.ascii(",previousProducerId=").number(value.previousProducerId());
+            text.ascii(",nextProducerId=").number(value.nextProducerId());
+        }
     }
 
     private static String state(byte id) {

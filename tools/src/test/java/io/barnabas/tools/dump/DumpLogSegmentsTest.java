@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.message.TransactionLogKey;
+import io.barnabas.common.message.TransactionLogValue;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.MessageWriter;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.ControlRecordType;
@@ -224,6 +228,27 @@ class DumpLogSegmentsTest {
         assertTrue(lines[3].endsWith(" keySize: -1 valueSize: 1 sequence: 2 headerKeys: [h1,h2]"), lines[3]);
         assertTrue(lines[4].contains(" isTransactional: true isControl: true "), lines[4]);
         assertTrue(lines[5].endsWith(" headerKeys: [] endTxnMarker: COMMIT coordinatorEpoch: 5"), lines[5]);
+    }
+
+    @Test
+    void shouldDecodeATransactionOfVersion2() throws IOException {
+        ApiMessage key = new TransactionLogKey().setTransactionalId("tx");
+        ApiMessage value =
+                new TransactionLogValue().setClientTransactionVersion((short) 2).setNextProducerId(8);
+        write(MemoryRecords.withRecords(
+                Compression.of(CompressionType.NONE),
+                List.of(new Record(0, TIME, versioned(key, 0), versioned(value, 1), new Header[0]))));
+
+        assertEquals(0, dump("--transaction-log-decoder", "--files", log.toString()));
+
+        assertTrue(out.contains(",clientTransactionVersion=2,previousProducerId=-1,nextProducerId=8"), out);
+    }
+
+    private static ByteBuffer versioned(ApiMessage message, int version) {
+        return ByteBuffer.wrap(MessageWriter.toBytes(writer -> {
+            writer.writeShort((short) version);
+            message.write(writer, (short) version);
+        }));
     }
 
     @Test
