@@ -66,7 +66,7 @@ public final class BrokerFeatures {
         var shareDelivery = new ShareDeliveryFeature(context, levels, groupConfigs, shareStates.store());
         var groups = new GroupFeature(context, levels, groupConfigs, shareStates.store());
         var shareGroups = new ShareGroupFeature(context, levels, groups.coordinator(), shareStates.store());
-        var transactions = new TransactionFeature(context, groups.coordinator());
+        var transactions = new TransactionFeature(context, groups.coordinator(), levels::levels);
         List<Feature> all = new ArrayList<>(List.of(
                 new CoreFeatures.Levels(
                         levels, (level, ids) -> groups.coordinator().groupIds(level.groupType(), ids)),

@@ -10,6 +10,9 @@ import io.barnabas.clients.admin.FeatureMetadata;
 import io.barnabas.clients.admin.FeatureMetadata.LevelRange;
 import io.barnabas.clients.admin.FeatureUpdate;
 import io.barnabas.common.MetadataVersion;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.tools.SharedHelp;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -28,12 +32,13 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "kafka-features.sh",
         description =
-                "Shows and changes the levels of a cluster's features. group.version is the consumer protocol of KIP-848, and share.version is share groups. The features of KRaft, such as metadata.version, do not exist with ZooKeeper.",
+                "Shows and changes the levels of a cluster's features. group.version is the consumer protocol of KIP-848, share.version is share groups, and transaction.version=2 keeps delayed requests from tearing transactions (KIP-890). The features of KRaft, such as metadata.version, do not exist with ZooKeeper.",
         subcommands = {
             FeatureCommand.Describe.class,
             FeatureCommand.Upgrade.class,
             FeatureCommand.Downgrade.class,
-            FeatureCommand.Disable.class
+            FeatureCommand.Disable.class,
+            FeatureCommand.CheckTransactions.class
         },
         footer = {
             "# List the features and their levels",
@@ -196,6 +201,38 @@ public final class FeatureCommand extends AdminTool {
         }
     }
 
+    @Command(
+            name = "check-transactions",
+            description = "Checks whether Apache Kafka 3.9 can take the transactions over after transaction.version was"
+                    + " disabled. The exit code is 2 while a producer may use version 2, or a coordinator cannot tell.",
+            footer = {
+                "# Check all producers but those of a stopped application",
+                "kafka-features.sh --bootstrap-server localhost:9092 check-transactions --ignore 'billing-.*'"
+            })
+    static final class CheckTransactions extends Subcommand {
+        private static final int NOT_READY = 2;
+        private static final CallOptions PER_BROKER = new CallOptions(10_000);
+
+        @Option(
+                names = "--ignore",
+                paramLabel = "REGEX",
+                description = "The transactional ids of stopped applications, and of clients without version 2. They"
+                        + " still count while a transaction is open.")
+        Pattern ignored;
+
+        @Override
+        int execute(Admin admin) throws ExecutionException, InterruptedException {
+            var responses =
+                    admin.privateCalls().describeTransactionVersions(PER_BROKER).get();
+            for (Throwable failure : responses.failed().values()) {
+                if (failure instanceof ApiException api && api.error() == Errors.CLUSTER_AUTHORIZATION_FAILED) {
+                    throw new ExecutionException(failure);
+                }
+            }
+            return new TransactionVersionsReport(tool.out).print(responses, ignored) ? SUCCESS : NOT_READY;
+        }
+    }
+
     private void describe(FeatureMetadata features) {
         new TreeMap<>(features.supportedFeatures()).forEach((feature, supported) -> {
             LevelRange finalized = features.finalizedFeatures().get(feature);
@@ -234,6 +271,12 @@ public final class FeatureCommand extends AdminTool {
             try {
                 outcomes.get(feature).get();
                 out.println(feature + (dryRun ? " can be " : " was ") + command + "d" + level);
+                if (!dryRun
+                        && !command.equals("upgrade")
+                        && feature.equals(ClusterFeature.TRANSACTIONS.featureName())) {
+                    err.println("Running producers may still use version 2. Before an Apache broker starts, repeat"
+                            + " kafka-features.sh check-transactions until it succeeds.");
+                }
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof BootstrapException) {
                     throw e;

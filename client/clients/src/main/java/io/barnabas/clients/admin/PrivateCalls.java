@@ -20,6 +20,8 @@ import io.barnabas.common.message.DescribeRestartsRequestData;
 import io.barnabas.common.message.DescribeRestartsResponseData;
 import io.barnabas.common.message.DescribeTierRequestData;
 import io.barnabas.common.message.DescribeTierResponseData;
+import io.barnabas.common.message.DescribeTransactionVersionsRequestData;
+import io.barnabas.common.message.DescribeTransactionVersionsResponseData;
 import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.message.EraseRecordsResponseData;
 import io.barnabas.common.message.PreviewErasureRequestData;
@@ -209,12 +211,27 @@ public final class PrivateCalls {
     private CompletableFuture<BrokerResponses<DescribeTierResponseData>> describeTier(
             ApiMessage request, CallOptions options) {
         RequestSpec spec = new RequestSpec(ApiKeys.DESCRIBE_TIER, version -> request, DescribeTierResponseData::new);
+        return sendToAll(spec, DescribeTierResponseData::errorCode, options);
+    }
+
+    /** Asks all live brokers for the producers that may use transactions of version 2. */
+    public CompletableFuture<BrokerResponses<DescribeTransactionVersionsResponseData>> describeTransactionVersions(
+            CallOptions options) {
+        RequestSpec spec = new RequestSpec(
+                ApiKeys.DESCRIBE_TRANSACTION_VERSIONS,
+                version -> new DescribeTransactionVersionsRequestData(),
+                DescribeTransactionVersionsResponseData::new);
+        return sendToAll(spec, DescribeTransactionVersionsResponseData::errorCode, options);
+    }
+
+    private <R extends ApiMessage> CompletableFuture<BrokerResponses<R>> sendToAll(
+            RequestSpec spec, Function<R, Short> errorCode, CallOptions options) {
         return descriptions
                 .describeCluster(Objects.requireNonNullElse(options.timeoutMs(), apiTimeoutMs))
                 .thenCompose(cluster -> BrokerResponses.collect(
                         cluster.nodes().stream().map(Node::id).toList(),
-                        id -> this.<DescribeTierResponseData>sendOnce(
-                                id, spec, response -> new Response(response.errorCode(), null), options)));
+                        id -> this.<R>sendOnce(
+                                id, spec, response -> new Response(errorCode.apply(response), null), options)));
     }
 
     /** Has the broker wrap its keys with its newest master key. It answers before it has finished. */

@@ -109,7 +109,8 @@ public enum ApiKeys {
     ALTER_ROLL(ApiMessageType.ALTER_ROLL),
     DESCRIBE_AUDIT_LOG(ApiMessageType.DESCRIBE_AUDIT_LOG),
     DESCRIBE_TIER(ApiMessageType.DESCRIBE_TIER),
-    LEAVE_TIER(ApiMessageType.LEAVE_TIER, true);
+    LEAVE_TIER(ApiMessageType.LEAVE_TIER, true),
+    DESCRIBE_TRANSACTION_VERSIONS(ApiMessageType.DESCRIBE_TRANSACTION_VERSIONS);
 
     /** The name by which our own clients introduce themselves in ApiVersions (KIP-511). */
     public static final String OWN_CLIENT_SOFTWARE = "barnabas-java";

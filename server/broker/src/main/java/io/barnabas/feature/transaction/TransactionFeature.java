@@ -10,6 +10,7 @@ import io.barnabas.feature.transaction.coordinator.TransactionMarkerSender;
 import io.barnabas.feature.transaction.handler.AddOffsetsToTxnHandler;
 import io.barnabas.feature.transaction.handler.AddPartitionsToTxnHandler;
 import io.barnabas.feature.transaction.handler.DescribeProducersHandler;
+import io.barnabas.feature.transaction.handler.DescribeTransactionVersionsHandler;
 import io.barnabas.feature.transaction.handler.DescribeTransactionsHandler;
 import io.barnabas.feature.transaction.handler.EndTxnHandler;
 import io.barnabas.feature.transaction.handler.InitProducerIdHandler;
@@ -19,20 +20,24 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.ServerConfigs;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.levels.FeatureLevels;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Transactions and producer ids. */
 public final class TransactionFeature implements Feature {
     private final GroupCoordinator groups;
+    private final Supplier<FeatureLevels> levels;
     private final ProducerIdAllocator producerIds;
     private final TransactionCoordinator coordinator;
 
     /** Creates and starts the coordinator. It follows its partitions at once, so that it misses no leadership. */
-    public TransactionFeature(FeatureContext context, GroupCoordinator groups) {
+    public TransactionFeature(FeatureContext context, GroupCoordinator groups, Supplier<FeatureLevels> levels) {
         KafkaConfig config = context.config();
         InterBrokerProtocol protocol =
                 InterBrokerProtocol.parse(config.interBrokerProtocolVersion().toString());
         this.groups = groups;
+        this.levels = levels;
         this.producerIds = context.coordination().producerIdAllocator(context.brokerId());
         this.coordinator = new TransactionCoordinator(
                 context.brokerId(),
@@ -63,6 +68,7 @@ public final class TransactionFeature implements Feature {
                 new EndTxnHandler(coordinator),
                 new DescribeTransactionsHandler(coordinator),
                 new ListTransactionsHandler(coordinator),
+                DescribeTransactionVersionsHandler.of(coordinator, services.metadataCache(), levels),
                 new DescribeProducersHandler(services.replicaManager(), services.metadataCache()),
                 new WriteTxnMarkersHandler(
                         services.replicaManager(), services.config().get(ServerConfigs.REQUEST_TIMEOUT_MS)));

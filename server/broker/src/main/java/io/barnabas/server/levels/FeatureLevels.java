@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param levels a feature that is missing has never been on. One with level 0 was disabled
  * @param epoch increases with every change; 0 before the first
- * @param transactionsEpoch the epoch at which {@code transaction.version} was last set; 0 if it never was
+ * @param transactionsEpoch the epoch at which {@code transaction.version} was last set, which is that time in ms; 0 if it never was
  * @param transactionsObstacle the reason why a broker has switched {@code transaction.version} off; null once an operator has set it
  */
-public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch, long transactionsEpoch, @Nullable String transactionsObstacle) {
+public record FeatureLevels(
+        Map<ClusterFeature, Short> levels, long epoch, long transactionsEpoch, @Nullable String transactionsObstacle) {
     public static final FeatureLevels NONE = new FeatureLevels(Map.of(), 0, 0, null);
 
     private static final String EPOCH = "epoch";
@@ -33,7 +34,11 @@ public record FeatureLevels(Map<ClusterFeature, Short> levels, long epoch, long 
         Map<ClusterFeature, Short> levels = new EnumMap<>(ClusterFeature.class);
         stored.forEach((name, level) ->
                 ClusterFeature.named(name).ifPresent(feature -> levels.put(feature, Short.valueOf(level))));
-        return new FeatureLevels(levels, Long.parseLong(stored.getOrDefault(EPOCH, "0")), Long.parseLong(stored.getOrDefault(TRANSACTIONS_EPOCH, "0")), stored.get(TRANSACTIONS_OBSTACLE));
+        return new FeatureLevels(
+                levels,
+                Long.parseLong(stored.getOrDefault(EPOCH, "0")),
+                Long.parseLong(stored.getOrDefault(TRANSACTIONS_EPOCH, "0")),
+                stored.get(TRANSACTIONS_OBSTACLE));
     }
 
     /**

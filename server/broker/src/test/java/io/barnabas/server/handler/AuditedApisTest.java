@@ -94,6 +94,7 @@ class AuditedApisTest {
             ApiKeys.DESCRIBE_PROBLEMS,
             ApiKeys.DESCRIBE_CLIENTS,
             ApiKeys.DESCRIBE_RESTARTS,
+            ApiKeys.DESCRIBE_TRANSACTION_VERSIONS,
             ApiKeys.DESCRIBE_AUDIT_LOG);
 
     private static final byte[] SECRET = "z".repeat(32).getBytes(UTF_8);

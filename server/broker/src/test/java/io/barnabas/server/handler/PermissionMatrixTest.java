@@ -187,6 +187,8 @@ class PermissionMatrixTest {
         "DESCRIBE_PROBLEMS, cluster_Describe, NONE",
         "DESCRIBE_CLIENTS, topic_All, CLUSTER_AUTHORIZATION_FAILED",
         "DESCRIBE_CLIENTS, cluster_Describe, NONE",
+        "DESCRIBE_TRANSACTION_VERSIONS, topic_All, CLUSTER_AUTHORIZATION_FAILED",
+        "DESCRIBE_TRANSACTION_VERSIONS, cluster_Describe, NONE",
         "REWRAP_KEYS, cluster_Describe, CLUSTER_AUTHORIZATION_FAILED",
         "REWRAP_KEYS, cluster_Alter, INVALID_CONFIG",
         "PREVIEW_ERASURE, topic_Describe, TOPIC_AUTHORIZATION_FAILED",

@@ -2,7 +2,10 @@ package io.barnabas.feature.transaction.coordinator;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.message.DescribeTransactionVersionsResponseData;
+import io.barnabas.common.message.DescribeTransactionVersionsResponseData.VersionedProducer;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
@@ -38,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -300,6 +304,21 @@ public final class TransactionCoordinator {
                     shard -> shard.list(filter, listed -> responses.set(index, listed)),
                     error -> responses.set(index, List.of()));
         }
+    }
+
+    /** Runs {@link TransactionShard#describeVersions} in all shards of this broker. Fails if one cannot answer, such as while it loads. */
+    public CompletableFuture<DescribeTransactionVersionsResponseData> describeVersions(long switchMs) {
+        List<Integer> partitions = partitions();
+        List<CompletableFuture<List<VersionedProducer>>> answers = new ArrayList<>();
+        for (int partition : partitions) {
+            CompletableFuture<List<VersionedProducer>> answer = new CompletableFuture<>();
+            Consumer<Errors> failed = error -> answer.completeExceptionally(error.exception());
+            run(partition, shard -> shard.describeVersions(nowMs(), switchMs, answer::complete, failed), failed);
+            answers.add(answer);
+        }
+        return Futures.values(answers).thenApply(found -> new DescribeTransactionVersionsResponseData()
+                .setPartitions(partitions)
+                .setProducers(found.stream().flatMap(List::stream).toList()));
     }
 
     /** Fails all waiting requests and accepts no new ones. Call before the logs are closed. */

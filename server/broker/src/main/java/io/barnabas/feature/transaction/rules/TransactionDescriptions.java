@@ -1,10 +1,12 @@
 package io.barnabas.feature.transaction.rules;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeTransactionVersionsResponseData.VersionedProducer;
 import io.barnabas.common.message.DescribeTransactionsResponseData;
 import io.barnabas.common.message.DescribeTransactionsResponseData.TopicData;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -55,5 +57,32 @@ final class TransactionDescriptions {
             }
         }
         return listed;
+    }
+
+    /** Lists the producers that may use version 2, if {@code transaction.version} went off at {@code switchMs}. */
+    static List<VersionedProducer> versions(Collection<TransactionEntry> entries, long switchMs, long nowMs) {
+        return entries.stream()
+                .filter(entry -> entry.state() != TransactionState.DEAD && !usesVersion1(entry, switchMs))
+                .map(TransactionEntry::metadata)
+                .map(metadata -> new VersionedProducer()
+                        .setTransactionalId(metadata.transactionalId())
+                        .setVersion((byte) (metadata.version() == TransactionVersion.V2 ? 2 : 1))
+                        .setIsOpen(!metadata.state().isIdle())
+                        .setIsOverflowing(metadata.isOverflowPending())
+                        .setIdleMs(Math.max(0, nowMs - metadata.lastUpdateMs())))
+                .toList();
+    }
+
+    /**
+     * Whether the producer has shown since the switch that it uses version 1. An older state proves nothing: a Java producer acts on a
+     * level only when it starts or ends a transaction. If that makes it change to version 2, it requests its next epoch.
+     */
+    private static boolean usesVersion1(TransactionEntry entry, long switchMs) {
+        TransactionMetadata metadata = entry.metadata();
+        if (metadata.state() != TransactionState.EMPTY) {
+            return metadata.version() == TransactionVersion.V1 && metadata.startMs() > switchMs;
+        }
+        boolean isNewProducer = entry.former().equals(ProducerIdAndEpoch.NONE);
+        return switchMs == 0 || (isNewProducer && metadata.lastUpdateMs() > switchMs);
     }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.feature.transaction.rules;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeTransactionVersionsResponseData.VersionedProducer;
 import io.barnabas.common.message.DescribeTransactionsResponseData;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.protocol.Errors;
@@ -180,5 +181,16 @@ public final class TransactionShard implements CoordinatorShard {
             TransactionFilter filter, Consumer<List<ListTransactionsResponseData.TransactionState>> reply) {
         var listed = TransactionDescriptions.list(transactions.all(), filter);
         return CoordinatorResult.respond(() -> reply.accept(listed));
+    }
+
+    /**
+     * Lists the producers of this partition that may use transactions of version 2.
+     *
+     * @param switchMs when {@code transaction.version} was last set, ms since the epoch; 0 if never
+     */
+    public CoordinatorResult describeVersions(
+            long nowMs, long switchMs, Consumer<List<VersionedProducer>> reply, Consumer<Errors> failed) {
+        var listed = TransactionDescriptions.versions(transactions.all(), switchMs, nowMs);
+        return CoordinatorResult.read(() -> reply.accept(listed), failed);
     }
 }

@@ -1,0 +1,101 @@
+package io.barnabas.feature.transaction.handler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeTransactionVersionsRequestData;
+import io.barnabas.common.message.DescribeTransactionVersionsResponseData;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.feature.transaction.rules.InitProducerIdRequest;
+import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
+import io.barnabas.server.handler.FakeContext;
+import io.barnabas.server.levels.FeatureLevels;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class DescribeTransactionVersionsHandlerTest {
+    private static final ProducerIdAndEpoch PRODUCER = new ProducerIdAndEpoch(100, (short) 0);
+
+    private final CoordinatorFixture fixture = new CoordinatorFixture();
+    private FeatureLevels levels = FeatureLevels.NONE;
+
+    private void init(String id, ProducerIdAndEpoch expected) {
+        fixture.coordinator.initProducerId(
+                new InitProducerIdRequest(fixture.coordinator.nowMs(), id, 60_000, expected, -1),
+                result -> assertEquals(Errors.NONE, result.error()));
+    }
+
+    private void begin(String id, TransactionVersion version) {
+        fixture.coordinator.addPartitions(
+                id,
+                PRODUCER,
+                version,
+                List.of(new TopicPartition("orders", 0)),
+                error -> assertEquals(Errors.NONE, error));
+    }
+
+    private void switchOff() {
+        fixture.time.pass(1, TimeUnit.SECONDS);
+        levels = FeatureLevels.decode(Map.of("transactions.epoch", "" + fixture.coordinator.nowMs()));
+        fixture.time.pass(1, TimeUnit.SECONDS);
+    }
+
+    private static FakeContext context() {
+        return new FakeContext(ApiKeys.DESCRIBE_TRANSACTION_VERSIONS, 0);
+    }
+
+    private FakeContext send(FakeContext context) {
+        return context.handledBy(
+                DescribeTransactionVersionsHandler.of(fixture.coordinator, fixture.metadata, () -> levels),
+                new DescribeTransactionVersionsRequestData());
+    }
+
+    private List<String> listed(FakeContext context) {
+        DescribeTransactionVersionsResponseData response = send(context).response();
+        assertEquals(1, response.partitionCount());
+        assertEquals(List.of(0), response.partitions());
+        return response.producers().stream()
+                .map(each -> each.transactionalId() + " v" + each.version() + (each.isOpen() ? " open" : ""))
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void shouldListEachProducerThatHasNotShownVersion1SinceTheSwitch() {
+        // Given
+        List.of("idle", "early", "v1", "v2", "restarted", "bumped").forEach(id -> init(id, ProducerIdAndEpoch.NONE));
+        begin("early", TransactionVersion.V1);
+        assertEquals(List.of(), listed(context()), "the feature has never been on");
+
+        // When
+        switchOff();
+        begin("v1", TransactionVersion.V1);
+        begin("v2", TransactionVersion.V2);
+        init("restarted", ProducerIdAndEpoch.NONE);
+        init("bumped", PRODUCER);
+
+        // Then
+        assertEquals(List.of("bumped v1", "early v1 open", "idle v1", "v2 v2 open"), listed(context()));
+    }
+
+    @Test
+    void shouldListAProducerWithoutItsNameIfTheUserMayNotDescribeIt() {
+        init("secret", ProducerIdAndEpoch.NONE);
+        switchOff();
+
+        assertEquals(List.of("null v1"), listed(context().deniedOn("secret")));
+    }
+
+    @Test
+    void shouldFailIfAShardCannotAnswer() {
+        fixture.coordinator.shutdown();
+        FakeContext context = send(context());
+
+        assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, ((ApiException) context.failure()).error());
+    }
+}
