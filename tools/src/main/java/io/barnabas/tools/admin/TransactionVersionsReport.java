@@ -67,7 +67,8 @@ final class TransactionVersionsReport extends Report {
 
     private static List<String> obstacles(BrokerResponses<DescribeTransactionVersionsResponseData> responses) {
         List<String> obstacles = new ArrayList<>();
-        Collection<DescribeTransactionVersionsResponseData> all = responses.received().values();
+        Collection<DescribeTransactionVersionsResponseData> all =
+                responses.received().values();
         if (all.stream().anyMatch(response -> response.level() >= VERSION_2)) {
             obstacles.add("The feature is on. Run kafka-features.sh disable --feature transaction.version first.");
         }
@@ -104,6 +105,6 @@ final class TransactionVersionsReport extends Report {
         } else if (producer.version() < VERSION_2) {
             return "it has begun no transaction since the switch";
         }
-        return producer.isOpen() ? "its open transaction has version 2" : "its last transaction had version 2";
+        return producer.isOpen() ? "its open transaction has version 2" : "it was last seen with version 2";
     }
 }

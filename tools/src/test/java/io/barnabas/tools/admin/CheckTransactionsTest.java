@@ -31,7 +31,9 @@ class CheckTransactionsTest {
     }
 
     private static DescribeTransactionVersionsResponseData coordinatorOf(int partition) {
-        return new DescribeTransactionVersionsResponseData().setPartitionCount(2).setPartitions(List.of(partition));
+        return new DescribeTransactionVersionsResponseData()
+                .setPartitionCount(2)
+                .setPartitions(List.of(partition));
     }
 
     private static VersionedProducer producer(String id, int version) {
@@ -77,7 +79,7 @@ class CheckTransactionsTest {
     @Test
     void shouldIgnoreOnlyNamedProducersWithoutAnOpenTransaction() {
         first.setProducers(List.of(producer("old-1", 2).setIdleMs(120_000), producer("old-2", 1)));
-        assertSays(2, "old-1             2 min  its last transaction had version 2", "");
+        assertSays(2, "old-1             2 min  it was last seen with version 2", "");
         assertSays(0, "Ready", " --ignore old-.*");
 
         second.setProducers(List.of(producer("old-3", 2).setIsOpen(true).setIsOverflowing(true)));

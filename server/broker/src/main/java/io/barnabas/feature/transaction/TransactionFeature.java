@@ -62,7 +62,7 @@ public final class TransactionFeature implements Feature {
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
         return List.of(
-                new InitProducerIdHandler(producerIds, coordinator),
+                new InitProducerIdHandler(producerIds, coordinator, levels),
                 new AddPartitionsToTxnHandler(coordinator, services.metadataCache()),
                 new AddOffsetsToTxnHandler(coordinator, groups),
                 new EndTxnHandler(coordinator),

@@ -9,6 +9,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.rules.InitProducerIdRequest;
@@ -17,6 +18,9 @@ import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.server.levels.ClusterFeature;
+import io.barnabas.server.levels.FeatureLevels;
+import java.util.function.Supplier;
 
 /**
  * Handles InitProducerId 0 to 5. An idempotent producer gets a new producer id with epoch 0. For a transactional one, the coordinator of
@@ -27,13 +31,18 @@ public final class InitProducerIdHandler implements RequestHandler<InitProducerI
     private static final short NO_PRODUCER_EPOCH = -1;
     /** The first version whose clients know PRODUCER_FENCED. */
     private static final short FIRST_WITH_PRODUCER_FENCED = 4;
+    /** The version that clients with transactions of version 2 send. Those of Kafka 3.8 and 3.9 do so too. */
+    private static final short FIRST_WITH_VERSION_2 = 5;
 
     private final ProducerIdAllocator allocator;
     private final TransactionCoordinator transactions;
+    private final Supplier<FeatureLevels> levels;
 
-    public InitProducerIdHandler(ProducerIdAllocator allocator, TransactionCoordinator transactions) {
+    public InitProducerIdHandler(
+            ProducerIdAllocator allocator, TransactionCoordinator transactions, Supplier<FeatureLevels> levels) {
         this.allocator = allocator;
         this.transactions = transactions;
+        this.levels = levels;
     }
 
     @Override
@@ -110,13 +119,16 @@ public final class InitProducerIdHandler implements RequestHandler<InitProducerI
     }
 
     private void initTransactional(RequestContext context, InitProducerIdRequestData request) {
+        InitProducerIdRequest init = new InitProducerIdRequest(
+                transactions.nowMs(),
+                request.transactionalId(),
+                request.transactionTimeoutMs(),
+                new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()),
+                NO_PRODUCER_ID);
+        boolean mayUseVersion2 = context.apiVersion() >= FIRST_WITH_VERSION_2
+                && levels.get().of(ClusterFeature.TRANSACTIONS) >= TransactionVersion.V2.id();
         transactions.initProducerId(
-                new InitProducerIdRequest(
-                        transactions.nowMs(),
-                        request.transactionalId(),
-                        request.transactionTimeoutMs(),
-                        new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()),
-                        NO_PRODUCER_ID),
+                mayUseVersion2 ? init.withVersion2() : init,
                 result -> context.respond(response(context.apiVersion(), result)));
     }
 

@@ -1,5 +1,7 @@
 package io.barnabas.feature.transaction.rules;
 
+import io.barnabas.common.record.TransactionVersion;
+
 /**
  * A producer's request for its id and epoch.
  *
@@ -9,9 +11,21 @@ package io.barnabas.feature.transaction.rules;
  * @param expected the producer's current id and epoch (KIP-360), {@link ProducerIdAndEpoch#NONE} if it has none
  * @param freshProducerId an unused producer id, in case one is needed; {@link ProducerIdAndEpoch#NO_PRODUCER_ID} when none was allocated
  *     yet
+ * @param version the highest version that the producer may have chosen. Only its first transaction shows which one it uses
  */
 public record InitProducerIdRequest(
-        long nowMs, String transactionalId, int timeoutMs, ProducerIdAndEpoch expected, long freshProducerId) {
+        long nowMs,
+        String transactionalId,
+        int timeoutMs,
+        ProducerIdAndEpoch expected,
+        long freshProducerId,
+        TransactionVersion version) {
+    /** The request of a producer with transactions of version 1. */
+    public InitProducerIdRequest(
+            long nowMs, String transactionalId, int timeoutMs, ProducerIdAndEpoch expected, long freshProducerId) {
+        this(nowMs, transactionalId, timeoutMs, expected, freshProducerId, TransactionVersion.V1);
+    }
+
     boolean hasExpected() {
         return !expected.equals(ProducerIdAndEpoch.NONE);
     }
@@ -22,6 +36,12 @@ public record InitProducerIdRequest(
 
     /** The same request with an unused producer id. */
     public InitProducerIdRequest withFreshProducerId(long nowMs, long producerId) {
-        return new InitProducerIdRequest(nowMs, transactionalId, timeoutMs, expected, producerId);
+        return new InitProducerIdRequest(nowMs, transactionalId, timeoutMs, expected, producerId, version);
+    }
+
+    /** The same request from a producer that may use version 2. */
+    public InitProducerIdRequest withVersion2() {
+        return new InitProducerIdRequest(
+                nowMs, transactionalId, timeoutMs, expected, freshProducerId, TransactionVersion.V2);
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import java.util.function.Consumer;
 
@@ -120,14 +121,23 @@ final class InitProducerIds {
         return give(request, new ProducerIdAndEpoch(request.freshProducerId(), (short) 0), request.expected(), reply);
     }
 
+    /** A producer that only requests its next epoch keeps version 2, even if the feature has gone off. */
+    private TransactionVersion versionOf(InitProducerIdRequest request) {
+        TransactionEntry entry = transactions.find(request.transactionalId());
+        boolean continues =
+                request.hasExpected() && entry != null && entry.metadata().version() == TransactionVersion.V2;
+        return continues ? TransactionVersion.V2 : request.version();
+    }
+
     private CoordinatorResult give(
             InitProducerIdRequest request,
             ProducerIdAndEpoch producer,
             ProducerIdAndEpoch former,
             Consumer<ProducerEpochResult> reply) {
         String transactionalId = request.transactionalId();
-        TransactionMetadata next =
-                TransactionMetadata.empty(transactionalId, producer, request.timeoutMs(), request.nowMs());
+        TransactionMetadata next = TransactionMetadata.empty(
+                        transactionalId, producer, request.timeoutMs(), request.nowMs())
+                .withVersion(versionOf(request));
         return writes.write(
                 next, () -> requireNonNull(transactions.find(transactionalId)).setFormer(former), error -> {
                     if (error != Errors.NONE) {

@@ -79,10 +79,12 @@ final class TransactionDescriptions {
      */
     private static boolean usesVersion1(TransactionEntry entry, long switchMs) {
         TransactionMetadata metadata = entry.metadata();
-        if (metadata.state() != TransactionState.EMPTY) {
-            return metadata.version() == TransactionVersion.V1 && metadata.startMs() > switchMs;
+        if (metadata.version() == TransactionVersion.V2 || switchMs == 0) {
+            return metadata.version() == TransactionVersion.V1;
+        } else if (metadata.state() != TransactionState.EMPTY) {
+            return metadata.startMs() > switchMs;
         }
         boolean isNewProducer = entry.former().equals(ProducerIdAndEpoch.NONE);
-        return switchMs == 0 || (isNewProducer && metadata.lastUpdateMs() > switchMs);
+        return isNewProducer && metadata.lastUpdateMs() > switchMs;
     }
 }

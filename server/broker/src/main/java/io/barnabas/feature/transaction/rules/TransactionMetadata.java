@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * @param partitions the partitions of the transaction; empty when it is complete
  * @param startMs when the transaction began, ms since the epoch; {@link #NO_TIME} before the first one
  * @param lastUpdateMs when this was decided, ms since the epoch
- * @param version the version of the latest transaction. If it is 2 and the transaction has ended, its end has raised the epoch
+ * @param version the version of the latest transaction, or the one that a new producer may use. If it is 2 and the transaction has ended, its end has raised the epoch
  * @param nextProducerId the id that the producer uses next because the epoch has overflowed, while the markers with the old one are
  *     written; otherwise -1
  * @param previousProducerId the id before such an overflow, from the completion until the next change; otherwise -1
@@ -60,6 +60,21 @@ public record TransactionMetadata(
                 TransactionVersion.V1,
                 NO_PRODUCER_ID,
                 NO_PRODUCER_ID);
+    }
+
+    TransactionMetadata withVersion(TransactionVersion used) {
+        return new TransactionMetadata(
+                transactionalId,
+                producerId,
+                producerEpoch,
+                timeoutMs,
+                state,
+                partitions,
+                startMs,
+                lastUpdateMs,
+                used,
+                nextProducerId,
+                previousProducerId);
     }
 
     /** Adds partitions to the transaction, and begins one if none is open. */

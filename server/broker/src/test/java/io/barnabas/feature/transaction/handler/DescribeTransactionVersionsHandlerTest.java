@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeTransactionVersionsRequestData;
 import io.barnabas.common.message.DescribeTransactionVersionsResponseData;
-import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.message.InitProducerIdRequestData;
+import io.barnabas.common.message.InitProducerIdResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.TransactionVersion;
-import io.barnabas.feature.transaction.rules.InitProducerIdRequest;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.levels.FeatureLevels;
@@ -25,9 +25,20 @@ class DescribeTransactionVersionsHandlerTest {
     private FeatureLevels levels = FeatureLevels.NONE;
 
     private void init(String id, ProducerIdAndEpoch expected) {
-        fixture.coordinator.initProducerId(
-                new InitProducerIdRequest(fixture.coordinator.nowMs(), id, 60_000, expected, -1),
-                result -> assertEquals(Errors.NONE, result.error()));
+        init(id, expected, 5);
+    }
+
+    private void init(String id, ProducerIdAndEpoch expected, int version) {
+        InitProducerIdResponseData response = new FakeContext(ApiKeys.INIT_PRODUCER_ID, version)
+                .handledBy(
+                        new InitProducerIdHandler(fixture, fixture.coordinator, () -> levels),
+                        new InitProducerIdRequestData()
+                                .setTransactionalId(id)
+                                .setTransactionTimeoutMs(60_000)
+                                .setProducerId(expected.producerId())
+                                .setProducerEpoch(expected.epoch()))
+                .response();
+        assertEquals(Errors.NONE.code(), response.errorCode());
     }
 
     private void begin(String id, TransactionVersion version) {
@@ -84,6 +95,22 @@ class DescribeTransactionVersionsHandlerTest {
     }
 
     @Test
+    void shouldAssumeVersion2OfAProducerThatStartsWhileTheFeatureIsOn() {
+        // Given
+        levels = FeatureLevels.decode(Map.of("transaction.version", "2"));
+        List.of("bumped", "restarted").forEach(id -> init(id, ProducerIdAndEpoch.NONE));
+        init("old", ProducerIdAndEpoch.NONE, 4);
+
+        // When
+        switchOff();
+        init("bumped", PRODUCER);
+        init("restarted", ProducerIdAndEpoch.NONE);
+
+        // Then
+        assertEquals(List.of("bumped v2", "old v1"), listed(context()));
+    }
+
+    @Test
     void shouldListAProducerWithoutItsNameIfTheUserMayNotDescribeIt() {
         init("secret", ProducerIdAndEpoch.NONE);
         switchOff();
@@ -96,6 +123,6 @@ class DescribeTransactionVersionsHandlerTest {
         fixture.coordinator.shutdown();
         FakeContext context = send(context());
 
-        assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, ((ApiException) context.failure()).error());
+        assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, context.failure());
     }
 }

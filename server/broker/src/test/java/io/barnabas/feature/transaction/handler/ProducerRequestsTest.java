@@ -22,6 +22,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.server.handler.FakeContext;
+import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -228,7 +229,7 @@ class ProducerRequestsTest {
                 .setProducerId(producerId)
                 .setProducerEpoch((short) epoch);
         InitProducerIdResponseData response = context.handledBy(
-                        new InitProducerIdHandler(fixture, fixture.coordinator), request)
+                        new InitProducerIdHandler(fixture, fixture.coordinator, () -> FeatureLevels.NONE), request)
                 .response();
         return Errors.forCode(response.errorCode()) + " " + response.producerId() + "/" + response.producerEpoch();
     }
@@ -236,7 +237,7 @@ class ProducerRequestsTest {
     private Errors failureOfIdempotentInit() {
         return initContext(5)
                 .handledBy(
-                        new InitProducerIdHandler(fixture, fixture.coordinator),
+                        new InitProducerIdHandler(fixture, fixture.coordinator, () -> FeatureLevels.NONE),
                         new InitProducerIdRequestData().setTransactionalId(null))
                 .failure();
     }
