@@ -53,11 +53,8 @@ final class TransactionPartitions {
         if (!transactions.mayGrow(transactionalId, nowMs)) {
             return CoordinatorResult.respond(() -> reply.accept(Errors.COORDINATOR_NOT_AVAILABLE));
         }
-        if (version == TransactionVersion.V2) {
-            // The producer uses its epoch. So an InitProducerId with the former one is no retry, but late, and must not
-            // abort.
-            entry.setFormer(ProducerIdAndEpoch.NONE);
-        }
+        // The producer uses its epoch. So an InitProducerId with the former one is late, and must not abort.
+        entry.setFormer(ProducerIdAndEpoch.NONE);
         return writes.write(entry.metadata().withPartitions(partitions, version, nowMs), () -> {}, reply);
     }
 

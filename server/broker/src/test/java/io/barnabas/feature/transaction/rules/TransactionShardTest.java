@@ -189,6 +189,17 @@ class TransactionShardTest {
     }
 
     @Test
+    void shouldNotLetADelayedInitProducerIdAbortItsOwnProducersTransaction() {
+        // Given
+        assertEquals("100/0", world.init("a"));
+        assertEquals("100/1", world.init("a", 100, 0));
+        assertEquals("NONE", world.add("a", SECOND, "t-0"));
+        // When / Then
+        assertEquals("PRODUCER_FENCED", world.init("a", 100, 0));
+        assertEquals("Ongoing 100/1 t[0]", world.describe("a"));
+    }
+
+    @Test
     void shouldForgetTheFormerEpochOnceItsProducerWasFenced() {
         // Given
         assertEquals("100/0", world.init("a"));
