@@ -22,9 +22,12 @@ final class HighWatermarkOnlyGrows extends Invariant {
         return highWatermark < replica.history().compactedTo && isOutOfSync(replica);
     }
 
-    /** A follower whose records are all in the tier empties its log first. It stays so if its disk is too full for the next step. */
+    /**
+     * A follower whose records are all in the tier empties its log first. It stays so if its disk is too full for the next step. If
+     * the leader's log starts within a batch, the empty log then moves back to the beginning of that batch.
+     */
     private static boolean isStartingFromTier(Replica replica, long highWatermark) {
-        return highWatermark < replica.history().highestLocalStart && isOutOfSync(replica);
+        return highWatermark <= replica.history().highestLocalStart && isOutOfSync(replica);
     }
 
     private static boolean isOutOfSync(Replica replica) {
