@@ -7,6 +7,7 @@ import io.barnabas.simulation.client.SimAudience;
 import io.barnabas.simulation.client.SimConsumer;
 import io.barnabas.simulation.client.SimProducer;
 import io.barnabas.simulation.client.Supervisor;
+import io.barnabas.simulation.client.TransactionLevel;
 import io.barnabas.simulation.invariant.Histories;
 import io.barnabas.simulation.invariant.Transactions;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 final class Cast {
     private static final String READERS = "readers";
     private static final String PROCESSORS = "processors";
+    private static final List<String> TRANSFER_IDS = List.of("transfers-0", "transfers-1");
+    private static final List<String> PROCESSOR_IDS = List.of("processor-0", "processor-1");
 
     private final SimulatedCluster cluster;
     private final IntSupplier nodes;
@@ -35,6 +38,7 @@ final class Cast {
     private TierCast tier;
     private List<TopicPartition> inputs = List.of();
     private List<TopicPartition> watched = List.of();
+    private Applications applications;
     private SimAudience audience;
 
     /**
@@ -46,6 +50,10 @@ final class Cast {
         this.nodes = nodes;
         this.plain = plain;
         cluster.brokers().forEach(broker -> ids.add(broker.id()));
+    }
+
+    static Stream<String> transactionalIds() {
+        return Stream.concat(TRANSFER_IDS.stream(), PROCESSOR_IDS.stream());
     }
 
     private int pace() {
@@ -109,22 +117,25 @@ final class Cast {
         tier = newTier;
         addProducer(partitions);
         if (!transfers.isEmpty()) {
-            Applications applications = new Applications(cluster.network(), nodes, ids, cluster.witnesses());
             transfers.add(applications.transfers("transfers-" + transfers.size(), partitions, pace()));
         }
     }
 
     /** Adds processors that turn inputs into outputs, applications that write to the outputs and the table, and a reader. */
-    void addTransactions(List<TopicPartition> newInputs, List<TopicPartition> outputs, List<TopicPartition> table) {
+    void addTransactions(
+            List<TopicPartition> newInputs,
+            List<TopicPartition> outputs,
+            List<TopicPartition> table,
+            TransactionLevel level) {
         inputs = newInputs;
         List<TopicPartition> written = new ArrayList<>(outputs);
         written.addAll(table);
         watched = new ArrayList<>(written);
         watched.addAll(inputs);
-        Applications applications = new Applications(cluster.network(), nodes, ids, cluster.witnesses());
-        for (int i = 0; i < 2; i++) {
-            transfers.add(applications.transfers("transfers-" + i, written, pace()));
-            processors.add(applications.processor("processor-" + i, PROCESSORS, inputs, outputs, pace()));
+        applications = new Applications(cluster.network(), nodes, ids, level, cluster.witnesses());
+        for (int i = 0; i < TRANSFER_IDS.size(); i++) {
+            transfers.add(applications.transfers(TRANSFER_IDS.get(i), written, pace()));
+            processors.add(applications.processor(PROCESSOR_IDS.get(i), PROCESSORS, inputs, outputs, pace()));
         }
         audience = applications.audience("audience", watched);
     }

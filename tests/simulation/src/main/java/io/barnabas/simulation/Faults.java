@@ -37,6 +37,7 @@ final class Faults {
      * @param clientNodes where clients run
      * @param paceMs mean pause between two faults, milliseconds
      * @param powerFails whether machines may lose what they have not flushed
+     * @param copies null if no transactional request is repeated
      */
     Faults(
             SimulatedCluster cluster,
@@ -44,12 +45,13 @@ final class Faults {
             List<Integer> clientNodes,
             int paceMs,
             boolean powerFails,
-            Focus focus) {
+            Focus focus,
+            LateCopies copies) {
         this.cluster = cluster;
         this.admin = admin;
         this.queue = cluster.queue();
         this.network = cluster.network();
-        this.lateRequests = new LateRequests(network, focus == Focus.LATE_REQUESTS);
+        this.lateRequests = new LateRequests(network, focus == Focus.LATE_REQUESTS, copies);
         this.diskFaults = new DiskFaults(queue);
         this.random = queue.random();
         this.brokers = cluster.brokers();

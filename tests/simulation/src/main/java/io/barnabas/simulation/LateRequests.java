@@ -34,10 +34,15 @@ final class LateRequests {
     private final SimNetwork network;
     private final EventQueue queue;
     private final boolean often;
+    private final LateCopies copies;
     private final List<SimConnection> stalled = new ArrayList<>();
 
-    /** @param often whether far more batches of transactions stall */
-    LateRequests(SimNetwork network, boolean often) {
+    /**
+     * @param often whether far more batches of transactions stall
+     * @param copies repeats the requests of transactions, and chooses further ones to stall; may be null
+     */
+    LateRequests(SimNetwork network, boolean often, LateCopies copies) {
+        this.copies = copies;
         this.network = network;
         this.queue = network.queue();
         this.often = often;
@@ -54,6 +59,7 @@ final class LateRequests {
     }
 
     private void onSending(SimConnection connection, Frame frame) {
+        boolean chosen = copies != null && copies.onSending(connection, frame);
         if (frame.apiKey() == ApiKeys.WRITE_TXN_MARKERS.id) {
             for (SimConnection late : List.copyOf(stalled)) {
                 if (!late.isOpen() && late.serverNode() == connection.serverNode()) {
@@ -61,7 +67,8 @@ final class LateRequests {
                     resume(late);
                 }
             }
-        } else if (!stalled.contains(connection) && stalls(frame)) {
+        }
+        if (!stalled.contains(connection) && (chosen || stalls(frame))) {
             queue.note("the " + connection + " stalls");
             stalled.add(connection);
             connection.stall();

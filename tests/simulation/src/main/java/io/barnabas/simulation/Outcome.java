@@ -21,6 +21,7 @@ import java.util.Map;
  * @param protection the same for encryption and erasure
  * @param accidents the same for accidents
  * @param tier the same for tiered storage
+ * @param transactionCases the same for transactions
  */
 public record Outcome(
         long traceHash,
@@ -38,11 +39,12 @@ public record Outcome(
         Map<String, Integer> balancer,
         Map<String, Integer> protection,
         Map<String, Integer> accidents,
-        Map<String, Integer> tier) {
+        Map<String, Integer> tier,
+        Map<String, Integer> transactionCases) {
     @Override
     public String toString() {
         return String.format(
-                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d starts, %d tombstones dropped, %d of %d partitions forgiven%s%s%s%s",
+                "trace %016x: %,d events in %.1f s, %d records acknowledged, %d batches read, %d commits, %d transactions, %d store requests, %d starts, %d tombstones dropped, %d of %d partitions forgiven%s%s%s%s%s",
                 traceHash,
                 events,
                 simulatedMs / 1e3,
@@ -58,6 +60,7 @@ public record Outcome(
                 balancer.isEmpty() ? "" : ", balancer " + balancer,
                 protection.isEmpty() ? "" : ", protection " + protection,
                 accidents.isEmpty() ? "" : ", accidents " + accidents,
-                tier.isEmpty() ? "" : ", tier " + tier);
+                tier.isEmpty() ? "" : ", tier " + tier,
+                transactionCases.isEmpty() ? "" : ", transactions " + transactionCases);
     }
 }

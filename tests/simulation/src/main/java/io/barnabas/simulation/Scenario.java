@@ -4,6 +4,9 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
+import io.barnabas.simulation.client.SimEpochWriter;
+import io.barnabas.simulation.client.TransactionLevel;
+import io.barnabas.simulation.client.TransactionLevel.Clients;
 import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.invariant.ShareGroup;
 import io.barnabas.simulation.tier.TieredTopic;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** One simulation run. The seed determines the cluster size, the topics, the clients and the faults. */
@@ -53,6 +57,7 @@ public final class Scenario {
     private final Hooks hooks;
     private final boolean calm;
     private final boolean transactional;
+    private final Clients clients;
     private final boolean hasMembers;
     private final boolean hasShareGroup;
     private final boolean keepsTombstones;
@@ -69,8 +74,9 @@ public final class Scenario {
         this.calm = calm;
         this.transactional = Math.floorMod(seed, 2L) == 0;
         Map<String, String> settings = new TreeMap<>(hooks.settings());
-        // Kafka 4's groups are off with the old protocols.
+        // Kafka 4's groups and transactions are off with the old protocols.
         boolean offered = !settings.containsKey("inter.broker.protocol.version");
+        this.clients = offered ? clients(seed) : Clients.OLD;
         this.hasMembers = offered && Math.floorMod(seed, 4L) == 3;
         this.hasShareGroup = offered && Math.floorMod(seed, 4L) == 0;
         if (hasMembers || hasShareGroup) {
@@ -111,6 +117,14 @@ public final class Scenario {
         this.tier = tiers ? new TierCast(cluster, admin, clientNode(), hooks) : null;
     }
 
+    private static Clients clients(long seed) {
+        return switch (Math.floorMod(seed, 16)) {
+            case 4, 6 -> Clients.NEW;
+            case 12, 14 -> Clients.MIXED;
+            default -> Clients.OLD;
+        };
+    }
+
     private int clientNode() {
         clientNodes.add(FIRST_CLIENT_NODE + clientNodes.size());
         return clientNodes.get(clientNodes.size() - 1);
@@ -136,8 +150,10 @@ public final class Scenario {
 
     private void run(Focus focus) {
         begin();
-        Faults faults =
-                new Faults(cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0, focus);
+        boolean repeats = clients != Clients.OLD || !hooks.exposedRequests().isEmpty();
+        LateCopies copies = repeats ? new LateCopies(cluster, hooks.exposedRequests()) : null;
+        Faults faults = new Faults(
+                cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0, focus, copies);
         Cleaners cleaners = new Cleaners(cluster, hooks, 100 + random.nextInt(1_500));
         cleaners.start();
         if (balancer != null) {
@@ -189,6 +205,7 @@ public final class Scenario {
         if (keepsTombstones) {
             cleaners.dropTombstones(RECOVERY_LIMIT_MS);
             restartAll();
+            recover();
             cast.audit();
         }
         if (accidents != null) {
@@ -219,7 +236,8 @@ public final class Scenario {
                 balancer == null ? Map.of() : balancer.counts(),
                 protection == null ? Map.of() : protection.counts(),
                 accidents == null ? Map.of() : accidents.counts(),
-                tier == null ? Map.of() : tier.counts());
+                tier == null ? Map.of() : tier.counts(),
+                cluster.transactions().counts());
     }
 
     /** The rules of processors and share groups expect every record of their input. */
@@ -235,7 +253,6 @@ public final class Scenario {
         queue.note("all brokers restart");
         cluster.brokers().forEach(SimBroker::kill);
         cluster.brokers().forEach(SimBroker::start);
-        recover();
     }
 
     private void recover() {
@@ -252,7 +269,15 @@ public final class Scenario {
 
     private void begin() {
         cluster.brokers().forEach(broker -> queue.afterMs(random.nextInt(300), "start", broker::start));
-        require("all brokers start", () -> cluster.brokers().stream().allMatch(SimBroker::isServing));
+        awaitBrokers();
+        if (clients != Clients.OLD && Math.floorMod(seed, 1_000L) < FIRST_TIER_SEED) {
+            ageTransactionalIds();
+        }
+        if (clients != Clients.OLD) {
+            AtomicBoolean isOn = new AtomicBoolean();
+            admin.enableTransactionVersion2(() -> isOn.set(true));
+            require("transaction.version is on", isOn::get);
+        }
         topic("orders", 2);
         topic("events", 1);
         // Never written to. Its replicas must return to the in-sync sets all the same.
@@ -265,6 +290,18 @@ public final class Scenario {
         admin.move("events", 1);
         admin.move(transactional ? "__transaction_state" : "__consumer_offsets", 2);
         startClients();
+    }
+
+    private void awaitBrokers() {
+        require("all brokers start", () -> cluster.brokers().stream().allMatch(SimBroker::isServing));
+    }
+
+    private void ageTransactionalIds() {
+        SimEpochWriter writer = new SimEpochWriter(cluster.network(), clientNode(), ids);
+        Cast.transactionalIds().forEach(writer::age);
+        require("the high epochs are written", writer::isDone);
+        restartAll();
+        awaitBrokers();
     }
 
     private void topic(String topic, int count) {
@@ -299,7 +336,8 @@ public final class Scenario {
         cast = new Cast(cluster, this::clientNode, plain);
         cast.addProducer(plain);
         if (transactional) {
-            cast.addTransactions(orders, partitions("results", 2), partitions("table", 1));
+            cast.addTransactions(
+                    orders, partitions("results", 2), partitions("table", 1), new TransactionLevel(queue, clients));
         } else {
             cast.addProducer(plain.subList(1, 3));
             cast.addConsumer();

@@ -48,7 +48,9 @@ public final class SimulatedCluster {
         this.transactions = new Transactions(histories);
         this.checker = new Checker(histories, transactions, queue, hooks.checksStandbys());
         this.witness = new ClientWitness(histories, transactions, queue);
-        this.witnesses = new Witnesses(witness, new TransactionalWitness(transactions, witness, queue));
+        TransactionalWitness transactional = new TransactionalWitness(transactions, witness, queue);
+        network.observeArrivals(transactional::onArrived);
+        this.witnesses = new Witnesses(witness, transactional);
     }
 
     private static Map<String, String> settings(int size) {

@@ -20,6 +20,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,6 +31,8 @@ import java.util.function.Function;
 /** Helpers for tests that violate invariants on purpose. */
 final class Mutations {
     private static final int SEEDS = 60;
+    private static final int OFTEN = 4;
+    private static final int OFTEN_IN_SEEDS = 16;
 
     private Mutations() {}
 
@@ -63,6 +67,23 @@ final class Mutations {
             }
         }
         fail(invariant + " was not seen to fail in " + SEEDS + " seeds, but " + others);
+    }
+
+    /** Runs seeds until several violate the invariant, so that no single lucky one is enough. */
+    static void expectOften(String invariant, Hooks hooks, long first, int step) {
+        List<String> results = new ArrayList<>();
+        for (long seed = first; results.size() < OFTEN_IN_SEEDS; seed += step) {
+            try {
+                new Scenario(seed, hooks, false).play();
+                results.add("nothing");
+            } catch (SimulationFailure failure) {
+                results.add(failure.invariant());
+            }
+            if (Collections.frequency(results, invariant) == OFTEN) {
+                return;
+            }
+        }
+        fail(invariant + " has failed in fewer than " + OFTEN + " seeds: " + results);
     }
 
     /** Changes the requests of an API before the brokers handle them. */

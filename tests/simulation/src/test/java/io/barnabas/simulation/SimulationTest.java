@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.barnabas.simulation.broker.Hooks;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -28,22 +29,41 @@ class SimulationTest {
     /** Twice the usual share. */
     private static final int MAX_FORGIVEN_PERCENT = 3;
 
+    /** Nearly every seed with transaction version 2 has these. */
+    private static final List<String> COMMON_CASES = List.of(
+            "commits of V1",
+            "commits of V2",
+            "aborts of V2",
+            "late PRODUCE",
+            "late ADD_PARTITIONS_TO_TXN",
+            "late END_TXN",
+            "late WRITE_TXN_MARKERS");
+
+    private static final List<String> RARE_CASES = List.of(
+            "switches to V1",
+            "switches to V2",
+            "time-outs",
+            "empty aborts",
+            "overflows",
+            "late INIT_PRODUCER_ID",
+            "late TXN_OFFSET_COMMIT");
+
     private static Outcome play(long seed) {
         return new Scenario(seed, Hooks.NONE, false).play();
     }
 
     @TestFactory
     Stream<DynamicTest> shouldKeepItsPromisesUnderFaults() {
-        return underFaults(1, FIRST_STAGE_SEEDS);
+        return underFaults(1, FIRST_STAGE_SEEDS, COMMON_CASES);
     }
 
     @TestFactory
     @Tag("thorough")
     Stream<DynamicTest> shouldKeepItsPromisesUnderFaultsWithMoreSeeds() {
-        return underFaults(FIRST_STAGE_SEEDS + 1, SEEDS);
+        return underFaults(FIRST_STAGE_SEEDS + 1, SEEDS, RARE_CASES);
     }
 
-    private static Stream<DynamicTest> underFaults(long first, long last) {
+    private static Stream<DynamicTest> underFaults(long first, long last, List<String> transactionCases) {
         Runs runs = new Runs();
         Stream<DynamicTest> seeds = LongStream.rangeClosed(first, last)
                 .mapToObj(seed -> dynamicTest("seed " + seed, () -> Runs.assertFewStoreRequests(runs.play(seed))));
@@ -51,6 +71,8 @@ class SimulationTest {
             runs.assertForgivenAtMost(MAX_FORGIVEN_PERCENT);
             // These seeds have consumers of KIP-848.
             runs.assertTombstonesDropped(seed -> seed % 4 == 3);
+            Map<String, Integer> cases = runs.cases(Outcome::transactionCases);
+            assertTrue(cases.keySet().containsAll(transactionCases), cases::toString);
         })));
     }
 
@@ -81,7 +103,7 @@ class SimulationTest {
 
     @Test
     void shouldHaveTheSameTraceForTheSameSeed() {
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed : new long[] {1, 2, 3, 14}) {
             assertEquals(play(seed), play(seed), "seed " + seed);
         }
     }

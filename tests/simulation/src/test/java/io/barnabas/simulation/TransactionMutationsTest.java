@@ -1,7 +1,9 @@
 package io.barnabas.simulation;
 
+import io.barnabas.common.message.EndTxnRequestData;
 import io.barnabas.common.message.WriteTxnMarkersRequestData;
 import io.barnabas.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
+import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.MemoryRecords;
@@ -21,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -121,6 +124,36 @@ class TransactionMutationsTest {
         expect(
                 "MarkersFollowDecisions",
                 marker(0, marker -> marker.setProducerEpoch((short) Math.max(0, marker.producerEpoch() - 1))));
+    }
+
+    /** The hole in the protocol that version 2 closes (KAFKA-17754). The brokers are unchanged, and these seeds have only old clients. */
+    @Test
+    void shouldNoticeThatALateEndTxnTearsTransactionsOfVersion1() {
+        Hooks lateEnds = new Hooks() {
+            @Override
+            public Set<ApiKeys> exposedRequests() {
+                return Set.of(ApiKeys.END_TXN);
+            }
+        };
+        Mutations.expectOften("TransactionsAreAtomic", lateEnds, 2, 8);
+    }
+
+    @Test
+    void shouldNoticeLateMarkersThatHaveLostTheirVersion() {
+        Hooks withoutVersion =
+                Mutations.handler(ApiKeys.WRITE_TXN_MARKERS, request -> ((WriteTxnMarkersRequestData) request)
+                        .markers()
+                        .forEach(marker -> marker.setTransactionVersion((byte) 0)));
+        Mutations.expectOften("MarkersFollowDecisions", withoutVersion, 6, 16);
+    }
+
+    @Test
+    void shouldNoticeProducersThatAreFencedWithoutAReason() {
+        Hooks olderEpoch = Mutations.handler(ApiKeys.END_TXN, request -> {
+            EndTxnRequestData end = (EndTxnRequestData) request;
+            end.setProducerEpoch((short) (end.producerEpoch() - 2));
+        });
+        Mutations.expect("OnlyFencedProducersFail", olderEpoch, 6, 16);
     }
 
     @Test

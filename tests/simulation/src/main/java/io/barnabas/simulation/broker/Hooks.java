@@ -1,5 +1,6 @@
 package io.barnabas.simulation.broker;
 
+import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.link.BrokerLink;
@@ -11,6 +12,7 @@ import io.barnabas.storage.tier.RemoteStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The places where a test can break a rule on purpose, to see that an invariant notices. The defaults break nothing.
@@ -61,6 +63,11 @@ public interface Hooks {
     /** False if the store is misread on purpose, to test a rule that is broken later than that of the standbys. */
     default boolean checksStandbys() {
         return true;
+    }
+
+    /** The requests of transaction version 1 that are repeated within their epoch. That version has no defense against it. */
+    default Set<ApiKeys> exposedRequests() {
+        return Set.of();
     }
 
     /** Wraps the link from one broker to another. */

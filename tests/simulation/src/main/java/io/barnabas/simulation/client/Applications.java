@@ -10,13 +10,16 @@ public final class Applications {
     private final SimNetwork network;
     private final IntSupplier nodes;
     private final List<Integer> brokers;
+    private final TransactionLevel level;
     private final Witnesses witnesses;
 
     /** @param nodes supplies the node ids for clients */
-    public Applications(SimNetwork network, IntSupplier nodes, List<Integer> brokers, Witnesses witnesses) {
+    public Applications(
+            SimNetwork network, IntSupplier nodes, List<Integer> brokers, TransactionLevel level, Witnesses witnesses) {
         this.network = network;
         this.nodes = nodes;
         this.brokers = brokers;
+        this.level = level;
         this.witnesses = witnesses;
     }
 
@@ -44,6 +47,6 @@ public final class Applications {
     }
 
     private TransactionalClient.Place place() {
-        return new TransactionalClient.Place(network, nodes.getAsInt(), brokers);
+        return new TransactionalClient.Place(network, nodes.getAsInt(), brokers, level);
     }
 }

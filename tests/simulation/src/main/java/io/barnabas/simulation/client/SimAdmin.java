@@ -14,6 +14,9 @@ import io.barnabas.common.message.CreateTopicsResponseData;
 import io.barnabas.common.message.DeleteTopicsRequestData;
 import io.barnabas.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import io.barnabas.common.message.DeleteTopicsResponseData;
+import io.barnabas.common.message.UpdateFeaturesRequestData;
+import io.barnabas.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
+import io.barnabas.common.message.UpdateFeaturesResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.simulation.world.SimNetwork;
 import java.util.ArrayList;
@@ -29,6 +32,7 @@ public final class SimAdmin extends SimClient {
     private static final int VERSION_DELETE = 6;
     private static final int VERSION_REASSIGN = 0;
     private static final int VERSION_SHUT_DOWN = 3;
+    private static final int VERSION_FEATURES = 1;
     private static final long BACKOFF_MS = 300;
 
     private final List<Integer> brokers;
@@ -115,6 +119,21 @@ public final class SimAdmin extends SimClient {
                     }
                 },
                 () -> later(BACKOFF_MS, () -> create(topic)));
+    }
+
+    /** Sets {@code transaction.version} to 2, and asks again until that has succeeded. */
+    public void enableTransactionVersion2(Runnable done) {
+        UpdateFeaturesRequestData request = new UpdateFeaturesRequestData();
+        request.featureUpdates().add(new FeatureUpdateKey().setFeature("transaction.version").setMaxVersionLevel((short) 2));
+        Runnable retry = () -> later(BACKOFF_MS, () -> enableTransactionVersion2(done));
+        this.<UpdateFeaturesResponseData>toController(
+                request,
+                VERSION_FEATURES,
+                response -> {
+                    boolean isSet = response.errorCode() == 0 && response.results().get(0).errorCode() == 0;
+                    (isSet ? done : retry).run();
+                },
+                retry);
     }
 
     public void delete(String topic) {

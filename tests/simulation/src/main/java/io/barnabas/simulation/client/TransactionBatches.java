@@ -10,6 +10,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.simulation.client.TransactionErrors.Reaction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.function.BiConsumer;
  */
 final class TransactionBatches {
     private static final int PRODUCE_VERSION = 9;
+    private static final int PRODUCE_VERSION_THAT_ADDS = 12;
     private static final long BACKOFF_MS = 100;
     /** A short timeout, so that the client sometimes gives up on a batch that is still written later. */
     private static final int TIMEOUT_MS = 1_200;
@@ -41,6 +43,7 @@ final class TransactionBatches {
     private final Map<TopicPartition, Integer> nextSequences = new HashMap<>();
     private long producerId;
     private short epoch;
+    private TransactionVersion version;
     private int waiting;
     private Reaction refusal;
     private Errors refusedWith = Errors.NONE;
@@ -87,7 +90,8 @@ final class TransactionBatches {
     }
 
     /** Writes these batches at the same time, and calls one of the two callbacks when none is in flight any more. */
-    void send(String transaction, Map<TopicPartition, List<SimTransaction.Item>> all) {
+    void send(String transaction, Map<TopicPartition, List<SimTransaction.Item>> all, TransactionVersion newVersion) {
+        version = newVersion;
         refusal = Reaction.GO_ON;
         refusedWith = Errors.NONE;
         waiting = all.size();
@@ -125,7 +129,7 @@ final class TransactionBatches {
             client.<ProduceResponseData>send(
                     leader.brokerId(),
                     request(batch),
-                    PRODUCE_VERSION,
+                    version == TransactionVersion.V2 ? PRODUCE_VERSION_THAT_ADDS : PRODUCE_VERSION,
                     TIMEOUT_MS,
                     response -> {
                         onResponse(
@@ -192,7 +196,7 @@ final class TransactionBatches {
         if (error == Errors.UNKNOWN_SERVER_ERROR) {
             witnesses.transactions().onAppendFailed(client.name, batch.partition);
         }
-        Reaction reaction = TransactionErrors.ofProduce(error);
+        Reaction reaction = TransactionErrors.ofProduce(error, version);
         switch (reaction) {
             case GO_ON -> {
                 if (error == Errors.NONE) {

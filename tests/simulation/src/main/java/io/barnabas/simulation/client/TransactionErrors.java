@@ -1,6 +1,7 @@
 package io.barnabas.simulation.client;
 
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 
 /** Maps errors to the reactions of a transactional client. */
 final class TransactionErrors {
@@ -36,16 +37,17 @@ final class TransactionErrors {
     }
 
     /** Maps an error of TxnOffsetCommit. */
-    static Reaction ofGroup(Errors error) {
+    static Reaction ofGroup(Errors error, TransactionVersion version) {
         return switch (error) {
-            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, INVALID_TXN_STATE, REBALANCE_IN_PROGRESS -> Reaction.ABORT;
+            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS -> Reaction.ABORT;
+            case INVALID_TXN_STATE -> version == TransactionVersion.V2 ? Reaction.FATAL : Reaction.ABORT;
             case NOT_ENOUGH_REPLICAS -> Reaction.RETRY;
             default -> ofCoordinator(error);
         };
     }
 
     /** Maps an error of Produce. */
-    static Reaction ofProduce(Errors error) {
+    static Reaction ofProduce(Errors error, TransactionVersion version) {
         return switch (error) {
             case NONE, DUPLICATE_SEQUENCE_NUMBER -> Reaction.GO_ON;
             case NOT_LEADER_OR_FOLLOWER,
@@ -61,7 +63,9 @@ final class TransactionErrors {
                     NOT_COORDINATOR,
                     NETWORK_EXCEPTION -> Reaction.RETRY;
             case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_EPOCH -> Reaction.ABORT_AND_BUMP;
-            case INVALID_TXN_STATE, TRANSACTION_ABORTABLE, INVALID_PRODUCER_ID_MAPPING -> Reaction.ABORT_AND_BUMP;
+            case INVALID_TXN_STATE, TRANSACTION_ABORTABLE -> Reaction.ABORT_AND_BUMP;
+            case INVALID_PRODUCER_ID_MAPPING ->
+                version == TransactionVersion.V2 ? Reaction.FATAL : Reaction.ABORT_AND_BUMP;
             case UNKNOWN_SERVER_ERROR -> Reaction.ABORT_AND_BUMP;
             case PRODUCER_FENCED -> Reaction.FATAL;
             default -> Reaction.UNEXPECTED;

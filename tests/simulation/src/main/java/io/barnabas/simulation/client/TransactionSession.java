@@ -15,6 +15,7 @@ import io.barnabas.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequ
 import io.barnabas.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
 import io.barnabas.common.message.TxnOffsetCommitResponseData;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.simulation.client.TransactionErrors.Reaction;
 import java.util.Collection;
 import java.util.Map;
@@ -23,6 +24,9 @@ import java.util.TreeMap;
 /**
  * A transactional producer. It gets its epoch and runs one transaction after the other like Kafka's clients. It retries
  * until the answer is final, and is fenced when another producer takes its transactional id.
+ *
+ * <p>A new client follows {@code transaction.version} as Apache's Java client 4.4 does. With version 2, writes add their own
+ * partitions, and EndTxn returns the next epoch (KIP-890).
  */
 final class TransactionSession {
     /** The owner of the session. It is notified when a transaction ends, when the session is ready, and when it fails. */
@@ -39,7 +43,12 @@ final class TransactionSession {
 
     private static final String INIT = "InitProducerId";
     private static final int INIT_VERSION = 4;
+    /** The version of the other requests, in transaction versions 1 and 2. */
     private static final int VERSION = 3;
+
+    private static final int VERSION_WITH_NEW_EPOCHS = 5;
+    /** One in this many aborts of version 2 comes before the first batch has left the client. */
+    private static final int EMPTY_ABORTS = 3;
     /** One in this many transactions with offsets pauses before it ends. */
     private static final int STALLS = 8;
 
@@ -52,6 +61,15 @@ final class TransactionSession {
     private final Owner owner;
     private final CoordinatorCalls transactions;
     private final TransactionBatches batches;
+    /** Null for an old client. */
+    private final TransactionLevel level;
+
+    private TransactionVersion version;
+    /** The version of EndTxn. Null until the application has asked for the end of the transaction. */
+    private TransactionVersion endVersion;
+    /** The number of InitProducerId requests that had claimed the transactional id before this producer did. */
+    private int earlierClaims;
+
     private CoordinatorCalls groups;
     private long producerId = -1;
     private short epoch = -1;
@@ -63,7 +81,14 @@ final class TransactionSession {
     private boolean dead;
     private boolean stalls = true;
 
-    TransactionSession(SimClient client, String transactionalId, int timeoutMs, Witnesses witnesses, Owner owner) {
+    TransactionSession(
+            SimClient client,
+            String transactionalId,
+            int timeoutMs,
+            TransactionLevel level,
+            Witnesses witnesses,
+            Owner owner) {
+        this.level = level.isNextClientNew() ? level : null;
         this.client = client;
         this.transactionalId = transactionalId;
         this.timeoutMs = timeoutMs;
@@ -73,19 +98,31 @@ final class TransactionSession {
         this.batches = new TransactionBatches(client, transactionalId, witnesses, this::onProduced, this::onRefused);
     }
 
+    private TransactionVersion offeredVersion() {
+        return level == null ? TransactionVersion.V1 : level.version();
+    }
+
+    private static int requestVersion(TransactionVersion of) {
+        return of == TransactionVersion.V2 ? VERSION_WITH_NEW_EPOCHS : VERSION;
+    }
+
     /** Requests the first or a new producer epoch. */
     void init() {
+        if (producerId < 0) {
+            earlierClaims = witness.claims(transactionalId);
+        }
         InitProducerIdRequestData request = new InitProducerIdRequestData()
                 .setTransactionalId(transactionalId)
                 .setTransactionTimeoutMs(timeoutMs)
                 .setProducerId(producerId)
                 .setProducerEpoch(epoch);
-        transactions.<InitProducerIdResponseData>call(request, INIT_VERSION, response -> {
+        transactions.<InitProducerIdResponseData>call(request, level == null ? INIT_VERSION : VERSION_WITH_NEW_EPOCHS, response -> {
             Errors error = Errors.forCode(response.errorCode());
             if (reaction(INIT, error, TransactionErrors.ofCoordinator(error), this::init)) {
-                producerId = response.producerId();
-                epoch = response.producerEpoch();
-                batches.begin(producerId, epoch);
+                if (producerId < 0) {
+                    version = offeredVersion();
+                }
+                use(response.producerId(), response.producerEpoch());
                 bump = false;
                 witness.onInitialized(transactionalId, producerId, epoch);
                 owner.onReady();
@@ -93,12 +130,21 @@ final class TransactionSession {
         });
     }
 
+    private void use(long newProducerId, short newEpoch) {
+        producerId = newProducerId;
+        epoch = newEpoch;
+        batches.begin(producerId, epoch);
+    }
+
     /** Runs the transaction. */
     void run(SimTransaction next) {
         transaction = next;
         round = 0;
-        registered = false;
-        aborting = false;
+        endVersion = null;
+        aborting = version == TransactionVersion.V2
+                && !next.commit()
+                && client.queue.random().nextInt(EMPTY_ABORTS) == 0;
+        registered = aborting;
         step();
     }
 
@@ -130,16 +176,24 @@ final class TransactionSession {
     private void step() {
         if (aborting) {
             end(false);
-        } else if (round < transaction.rounds().size()) {
-            addPartitions(transaction.rounds().get(round).keySet());
-        } else if (transaction.offsets() != null) {
-            addOffsets();
-        } else {
+        } else if (round == transaction.rounds().size() && transaction.offsets() == null) {
             end(transaction.commit());
+        } else {
+            // Without an answer the client does not know whether the partitions belong to the transaction.
+            registered = true;
+            if (round == transaction.rounds().size()) {
+                addOffsets();
+            } else {
+                addPartitions(transaction.rounds().get(round).keySet());
+            }
         }
     }
 
     private void addPartitions(Collection<TopicPartition> partitions) {
+        if (version == TransactionVersion.V2) {
+            produce();
+            return;
+        }
         Map<String, AddPartitionsToTxnTopic> topics = new TreeMap<>();
         partitions.forEach(partition -> topics.computeIfAbsent(
                         partition.topic(), name -> new AddPartitionsToTxnTopic().setName(name))
@@ -150,8 +204,6 @@ final class TransactionSession {
                 .setV3AndBelowProducerId(producerId)
                 .setV3AndBelowProducerEpoch(epoch);
         request.v3AndBelowTopics().addAll(topics.values());
-        // Without an answer the client does not know whether the partitions belong to the transaction.
-        registered = true;
         transactions.<AddPartitionsToTxnResponseData>call(request, VERSION, response -> {
             Errors error = worst(response);
             if (reaction(
@@ -159,7 +211,7 @@ final class TransactionSession {
                     error,
                     TransactionErrors.ofCoordinator(error),
                     () -> addPartitions(partitions))) {
-                batches.send(transaction.name(), transaction.rounds().get(round));
+                produce();
             }
         });
     }
@@ -177,6 +229,19 @@ final class TransactionSession {
         return worst;
     }
 
+    private void produce() {
+        boolean last = round == transaction.rounds().size() - 1 && transaction.offsets() == null;
+        // it.
+        if (last
+                && transaction.commit()
+                && version != offeredVersion()
+                && client.queue.random().nextBoolean()) {
+            // The application commits while these batches are still buffered, so they leave with the other version.
+            beginToEnd();
+        }
+        batches.send(transaction.name(), transaction.rounds().get(round), version);
+    }
+
     private void onProduced() {
         round++;
         step();
@@ -188,24 +253,24 @@ final class TransactionSession {
             return;
         }
         aborting = true;
-        bump |= reaction == Reaction.ABORT_AND_BUMP;
+        bump |= reaction == Reaction.ABORT_AND_BUMP && version == TransactionVersion.V1;
         step();
     }
 
     private void addOffsets() {
+        if (version == TransactionVersion.V2) {
+            commitOffsets();
+            return;
+        }
         SimTransaction.GroupOffsets offsets = transaction.offsets();
         AddOffsetsToTxnRequestData request = new AddOffsetsToTxnRequestData()
                 .setTransactionalId(transactionalId)
                 .setProducerId(producerId)
                 .setProducerEpoch(epoch)
                 .setGroupId(offsets.group());
-        registered = true;
         transactions.<AddOffsetsToTxnResponseData>call(request, VERSION, response -> {
             Errors error = Errors.forCode(response.errorCode());
             if (reaction("AddOffsetsToTxn", error, TransactionErrors.ofCoordinator(error), this::addOffsets)) {
-                offsets.offsets()
-                        .forEach((partition, offset) ->
-                                witness.onSendingOffset(transaction.name(), offsets.group(), partition, offset));
                 commitOffsets();
             }
         });
@@ -221,6 +286,7 @@ final class TransactionSession {
                 .setGenerationId(offsets.generation())
                 .setMemberId(offsets.memberId());
         offsets.offsets().forEach((partition, offset) -> {
+            witness.onSendingOffset(transaction.name(), offsets.group(), partition, offset);
             TxnOffsetCommitRequestTopic topic = new TxnOffsetCommitRequestTopic().setName(partition.topic());
             topic.partitions()
                     .add(new TxnOffsetCommitRequestPartition()
@@ -232,9 +298,9 @@ final class TransactionSession {
         if (groups == null) {
             groups = new CoordinatorCalls(client, CoordinatorCalls.GROUP, offsets.group());
         }
-        groups.<TxnOffsetCommitResponseData>call(request, VERSION, response -> {
+        groups.<TxnOffsetCommitResponseData>call(request, requestVersion(version), response -> {
             Errors error = worst(response);
-            if (reaction("TxnOffsetCommit", error, TransactionErrors.ofGroup(error), this::commitOffsets)) {
+            if (reaction("TxnOffsetCommit", error, TransactionErrors.ofGroup(error, version), this::commitOffsets)) {
                 endSoon();
             }
         });
@@ -260,7 +326,21 @@ final class TransactionSession {
         return Errors.NONE;
     }
 
+    /** Reads the level again. EndTxn keeps the version so far, and an upgrade needs a new epoch after it. */
+    private void beginToEnd() {
+        endVersion = version;
+        version = offeredVersion();
+        if (version != endVersion) {
+            client.queue.note(state() + " changes to " + version);
+            witness.onSwitched(version);
+            bump |= version == TransactionVersion.V2;
+        }
+    }
+
     private void end(boolean commit) {
+        if (endVersion == null || !commit) {
+            beginToEnd();
+        }
         if (!registered) {
             onEnd(false);
             return;
@@ -275,10 +355,14 @@ final class TransactionSession {
                 .setProducerId(producerId)
                 .setProducerEpoch(epoch)
                 .setCommitted(commit);
-        transactions.<EndTxnResponseData>call(request, VERSION, response -> {
+        transactions.<EndTxnResponseData>call(request, requestVersion(endVersion), response -> {
             Errors error = Errors.forCode(response.errorCode());
             if (reaction("EndTxn", error, TransactionErrors.ofCoordinator(error), () -> sayEnd(commit))) {
-                witness.onEnded(transaction.name(), transactionalId, producerId, epoch, commit);
+                witness.onEnded(transaction.name(), transactionalId, producerId, epoch, commit, endVersion);
+                // The Java client has already built its InitProducerId, with the epoch so far.
+                if (endVersion == TransactionVersion.V2 && !bump) {
+                    use(response.producerId(), response.producerEpoch());
+                }
                 onEnd(commit);
             }
         });
@@ -327,6 +411,9 @@ final class TransactionSession {
     }
 
     private void die(Errors why) {
+        if (level != null) {
+            witness.onFatal(transactionalId, producerId, epoch, earlierClaims, why);
+        }
         dead = true;
         transaction = null;
         batches.stop();

@@ -3,6 +3,7 @@ package io.barnabas.simulation.client;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import java.util.Set;
 
 /**
@@ -23,7 +24,26 @@ public interface TransactionWitness {
     void onDecided(String transaction, boolean commit);
 
     /** The coordinator has confirmed the end of the transaction. */
-    void onEnded(String transaction, String transactionalId, long producerId, short epoch, boolean committed);
+    void onEnded(
+            String transaction,
+            String transactionalId,
+            long producerId,
+            short epoch,
+            boolean committed,
+            TransactionVersion version);
+
+    /** A running producer has changed to this version. */
+    void onSwitched(TransactionVersion version);
+
+    /** Returns how many InitProducerId requests without an epoch have reached a broker. Each may fence the id's producer. */
+    int claims(String transactionalId);
+
+    /**
+     * A producer that knows version 2 got a fatal error.
+     *
+     * @param earlierClaims the result of {@link #claims} before the producer's own claim
+     */
+    void onFatal(String transactionalId, long producerId, short epoch, int earlierClaims, Errors error);
 
     /** A coordinator confirmed that a producer has this epoch: all older ones are fenced. */
     void onInitialized(String transactionalId, long producerId, short epoch);

@@ -19,11 +19,11 @@ abstract class TransactionalClient extends SimClient implements TransactionSessi
         super(place.network(), name, place.node(), place.brokers());
         this.transactionalId = transactionalId;
         this.onFatal = onFatal;
-        this.session = new TransactionSession(this, transactionalId, timeoutMs, witnesses, this);
+        this.session = new TransactionSession(this, transactionalId, timeoutMs, place.level(), witnesses, this);
     }
 
     /** The process of a client. */
-    record Place(SimNetwork network, int node, List<Integer> brokers) {}
+    record Place(SimNetwork network, int node, List<Integer> brokers, TransactionLevel level) {}
 
     /** Starts the client. */
     void start() {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** A marker matches the coordinator's decision, which was committed in its log before. */
 final class MarkersFollowDecisions extends Invariant {
@@ -32,8 +33,15 @@ final class MarkersFollowDecisions extends Invariant {
     /** Epochs of producers in which a commit, or an abort, was decided. */
     private final Set<String> decided = new HashSet<>();
 
-    MarkersFollowDecisions(Histories histories) {
+    /** Epochs of producers in which a transaction was aborted after its time-out. */
+    private final Set<String> timedOut = new HashSet<>();
+
+    private final Consumer<String> cases;
+
+    /** @param cases counts the rare ends of transactions */
+    MarkersFollowDecisions(Histories histories, Consumer<String> cases) {
         super(histories);
+        this.cases = cases;
     }
 
     @Override
@@ -56,11 +64,37 @@ final class MarkersFollowDecisions extends Invariant {
         short version = bytes.getShort();
         TransactionLogValue value = new TransactionLogValue();
         value.read(reader(bytes), version);
-        states.put(id.transactionalId(), value);
+        TransactionLogValue before = states.put(id.transactionalId(), value);
         ids.put(value.producerId(), id.transactionalId());
         if (value.transactionStatus() == PREPARE_COMMIT || value.transactionStatus() == PREPARE_ABORT) {
             decided.add(key(value.producerId(), value.producerEpoch(), value.transactionStatus() == PREPARE_COMMIT));
+            onDecision(before, value);
         }
+    }
+
+    private void onDecision(TransactionLogValue before, TransactionLogValue decision) {
+        if (decision.producerEpoch() == Short.MAX_VALUE) {
+            cases.accept("overflows");
+        }
+        if (before == null || decision.transactionStatus() != PREPARE_ABORT) {
+            return;
+        }
+        long ageMs = decision.transactionLastUpdateTimestampMs() - before.transactionStartTimestampMs();
+        if (!isOpen(before)) {
+            cases.accept("empty aborts");
+        } else if (ageMs > before.transactionTimeoutMs()) {
+            cases.accept("time-outs");
+            timedOut.add(key(before.producerId(), before.producerEpoch(), false));
+        }
+    }
+
+    boolean hasTimedOut(long producerId, short epoch) {
+        return timedOut.contains(key(producerId, epoch, false));
+    }
+
+    /** The last committed state of an id; null if it has none. */
+    TransactionLogValue state(String transactionalId) {
+        return states.get(transactionalId);
     }
 
     private static MessageReader reader(ByteBuffer bytes) {
@@ -111,6 +145,13 @@ final class MarkersFollowDecisions extends Invariant {
                 ? status == PREPARE_COMMIT || status == COMPLETE_COMMIT
                 : status == PREPARE_ABORT || status == COMPLETE_ABORT;
         return fits ? null : "the last that its coordinator has committed is " + state;
+    }
+
+    /** The same for version 2, whose decision has an epoch of its own. */
+    String whyNotDecided(long producerId, short epoch, boolean commit) {
+        return decided.contains(key(producerId, epoch, commit))
+                ? null
+                : "no such decision is committed for epoch " + epoch + " of producer " + producerId;
     }
 
     /** The epoch that is committed for an id; null when none is. */

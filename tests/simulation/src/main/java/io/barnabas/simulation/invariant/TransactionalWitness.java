@@ -2,11 +2,18 @@ package io.barnabas.simulation.invariant;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
+import io.barnabas.common.message.InitProducerIdRequestData;
+import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.simulation.broker.Codec;
 import io.barnabas.simulation.client.TransactionWitness;
 import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.simulation.world.Frame;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 
 /** Compares the responses to transactional clients with the actual state. Each method that can fail names its rule. */
@@ -14,6 +21,7 @@ public final class TransactionalWitness implements TransactionWitness {
     private final Transactions transactions;
     private final EventQueue queue;
     private final ClientWitness clients;
+    private final Map<String, Integer> claims = new HashMap<>();
 
     /** @param clients is notified of the offsets that transactions commit */
     public TransactionalWitness(Transactions transactions, ClientWitness clients, EventQueue queue) {
@@ -61,9 +69,18 @@ public final class TransactionalWitness implements TransactionWitness {
     }
 
     @Override
-    public void onEnded(String transaction, String transactionalId, long producerId, short epoch, boolean committed) {
+    public void onEnded(
+            String transaction,
+            String transactionalId,
+            long producerId,
+            short epoch,
+            boolean committed,
+            TransactionVersion version) {
         TransactionLedger.Entry entry = transactions.ledger.of(transaction);
-        String wrong = transactions.markers.whyNotEnded(transactionalId, producerId, epoch, committed);
+        String wrong = version == TransactionVersion.V2
+                ? transactions.markers.whyNotDecided(producerId, (short) (epoch + 1), committed)
+                : transactions.markers.whyNotEnded(transactionalId, producerId, epoch, committed);
+        transactions.count((committed ? "commits of " : "aborts of ") + version);
         if (wrong != null && isPromised()) {
             fail(
                     "EndsAreCommitted",
@@ -72,6 +89,39 @@ public final class TransactionalWitness implements TransactionWitness {
         }
         if (committed) {
             entry.offsets.forEach((where, offset) -> clients.onCommitted(where.group(), where.partition(), offset));
+        }
+    }
+
+    @Override
+    public void onSwitched(TransactionVersion version) {
+        transactions.count("switches to " + version);
+    }
+
+    /** A request has reached a broker. */
+    public void onArrived(Frame frame) {
+        if (frame.apiKey() == ApiKeys.INIT_PRODUCER_ID.id) {
+            var request =
+                    (InitProducerIdRequestData) Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());
+            if (request.producerId() < 0) {
+                claims.merge(request.transactionalId(), 1, Integer::sum);
+            }
+        }
+    }
+
+    @Override
+    public int claims(String transactionalId) {
+        return claims.getOrDefault(transactionalId, 0);
+    }
+
+    @Override
+    public void onFatal(String transactionalId, long producerId, short epoch, int earlierClaims, Errors error) {
+        boolean replaced = claims(transactionalId) > earlierClaims + 1;
+        if (!replaced && !transactions.markers.hasTimedOut(producerId, epoch) && isPromised()) {
+            fail(
+                    "OnlyFencedProducersFail",
+                    transactionalId + " got " + error + " as producer " + producerId + " in epoch " + epoch
+                            + ", without a successor or a time-out. Its coordinator has committed "
+                            + transactions.markers.state(transactionalId));
         }
     }
 

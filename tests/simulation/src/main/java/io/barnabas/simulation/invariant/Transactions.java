@@ -5,6 +5,8 @@ import io.barnabas.common.record.Record;
 import io.barnabas.simulation.disk.StoredBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The known transactions and the rules about them. */
 public final class Transactions {
@@ -14,11 +16,12 @@ public final class Transactions {
     private final ExactlyOnce exactlyOnce = new ExactlyOnce();
     private final TransactionsAreAtomic atomic;
     private final ConsumerGroups groups;
+    private final Map<String, Integer> counts = new TreeMap<>();
 
     public Transactions(Histories histories) {
         this.histories = histories;
         this.groups = new ConsumerGroups(histories);
-        this.markers = new MarkersFollowDecisions(histories);
+        this.markers = new MarkersFollowDecisions(histories, this::count);
         this.atomic = new TransactionsAreAtomic(histories, ledger, exactlyOnce, markers);
     }
 
@@ -35,6 +38,16 @@ public final class Transactions {
     /** How many transactions were committed. */
     public long committed() {
         return ledger.committed();
+    }
+
+    /** Counts a case that tests demand. */
+    public void count(String name) {
+        counts.merge(name, 1, Integer::sum);
+    }
+
+    /** How often each case has occurred. */
+    public Map<String, Integer> counts() {
+        return counts;
     }
 
     /** Incomplete transactions: open ones, and those that are not committed in every partition. */

@@ -58,7 +58,12 @@ public final class SimConnection {
 
     public void toServer(String what, Frame frame) {
         network.onSending(this, frame);
-        there.send(what, () -> reader.onReadable(this, () -> serverEnd.onFrame(frame)));
+        there.send(
+                what,
+                () -> reader.onReadable(this, () -> {
+                    network.onArrived(frame);
+                    serverEnd.onFrame(frame);
+                }));
     }
 
     /** The next requests do not arrive before {@link #resume}, even if the client closes the connection. */

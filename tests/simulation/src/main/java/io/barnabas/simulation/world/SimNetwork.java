@@ -28,6 +28,7 @@ public final class SimNetwork {
     private BiConsumer<SimConnection, Frame> requestObserver = (connection, frame) -> {};
     private BiConsumer<SimConnection, Frame> responseObserver = (connection, frame) -> {};
 
+    private Consumer<Frame> arrivalObserver = frame -> {};
     private Consumer<SimConnection> closeObserver = connection -> {};
     private CallObserver callObserver = (client, request) -> () -> {};
     private int restores;
@@ -153,6 +154,11 @@ public final class SimNetwork {
         requestObserver = observer;
     }
 
+    /** The observer sees each request that reaches its server. */
+    public void observeArrivals(Consumer<Frame> observer) {
+        arrivalObserver = observer;
+    }
+
     /** The observer sees each response as it leaves its server, also one that never arrives. */
     public void observeResponses(BiConsumer<SimConnection, Frame> newObserver) {
         responseObserver = newObserver;
@@ -177,6 +183,10 @@ public final class SimNetwork {
 
     void onSending(SimConnection connection, Frame frame) {
         requestObserver.accept(connection, frame);
+    }
+
+    void onArrived(Frame frame) {
+        arrivalObserver.accept(frame);
     }
 
     void onClosingByServer(SimConnection connection) {
