@@ -110,9 +110,9 @@ final class TransactionEnds {
                     ? raiseEpoch(entry, request, reply)
                     : CoordinatorResult.respond(() -> reply.accept(ProducerEpochResult.of(metadata.producer())));
         }
-        Errors known = TransactionPartitions.check(entry, request.producer());
-        if (known != Errors.NONE || request.producer().isFence()) {
-            return refuse(known == Errors.NONE ? Errors.PRODUCER_FENCED : known, reply);
+        Errors known = TransactionPartitions.checkInVersion2(entry, request.producer());
+        if (known != Errors.NONE) {
+            return refuse(known, reply);
         }
         return request.commit() && metadata.state() != TransactionState.ONGOING
                 ? refuse(Errors.INVALID_TXN_STATE, reply)

@@ -34,6 +34,17 @@ final class TransactionPartitions {
         return entry.metadata().producerEpoch() == producer.epoch() ? Errors.NONE : Errors.PRODUCER_FENCED;
     }
 
+    /** Like {@link #check}, for a request of transaction version 2. */
+    static Errors checkInVersion2(@Nullable TransactionEntry entry, ProducerIdAndEpoch producer) {
+        Errors known = check(entry, producer);
+        if (entry != null && known == Errors.PRODUCER_FENCED && producer.epoch() > entry.metadata().producerEpoch()) {
+            // Only a newer coordinator can have given out that epoch. This broker will soon hear that it is deposed.
+            return Errors.NOT_COORDINATOR;
+        }
+        // No marker could raise the last epoch.
+        return known == Errors.NONE && producer.isFence() ? Errors.PRODUCER_FENCED : known;
+    }
+
     CoordinatorResult add(
             long nowMs,
             String transactionalId,
@@ -60,23 +71,11 @@ final class TransactionPartitions {
 
     private static Errors whyNotAdded(
             @Nullable TransactionEntry entry, ProducerIdAndEpoch producer, TransactionVersion version) {
-        Errors known = check(entry, producer);
-        if (entry == null) {
-            return known;
-        }
-        TransactionMetadata metadata = entry.metadata();
-        if (metadata.state().isPrepare() && (known == Errors.NONE || metadata.version() == TransactionVersion.V2)) {
-            return Errors.CONCURRENT_TRANSACTIONS;
-        }
-        if (version == TransactionVersion.V1) {
-            return known;
-        }
-        if (known == Errors.PRODUCER_FENCED && producer.epoch() > metadata.producerEpoch()) {
-            // Only a newer coordinator can have given out that epoch. The partition's leader will soon hear of it.
-            return Errors.NOT_COORDINATOR;
-        }
-        // No marker could raise the last epoch.
-        return known == Errors.NONE && producer.isFence() ? Errors.PRODUCER_FENCED : known;
+        Errors known = version == TransactionVersion.V2 ? checkInVersion2(entry, producer) : check(entry, producer);
+        boolean isEnding = entry != null
+                && entry.state().isPrepare()
+                && (known == Errors.NONE || entry.metadata().version() == TransactionVersion.V2);
+        return isEnding ? Errors.CONCURRENT_TRANSACTIONS : known;
     }
 
     /**

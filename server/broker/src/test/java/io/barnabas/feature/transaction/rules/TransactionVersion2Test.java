@@ -141,6 +141,7 @@ class TransactionVersion2Test {
     @Test
     void shouldNotFenceAProducerWhoseEpochComesFromANewerCoordinator() {
         assertEquals("NOT_COORDINATOR", world.join("a", SECOND, "t-0"));
+        assertEquals("NOT_COORDINATOR", world.endAndRaise("a", SECOND, true));
     }
 
     @Test
