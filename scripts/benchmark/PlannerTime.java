@@ -1,6 +1,6 @@
 import io.barnabas.balancer.Goal;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.feature.balancer.rules.Plan;
+import io.barnabas.feature.balancer.rules.BalancePlan;
 import io.barnabas.feature.balancer.rules.Planner;
 import io.barnabas.feature.balancer.rules.Snapshot;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ public class PlannerTime {
         Planner.Options options = new Planner.Options(EnumSet.allOf(Goal.class), 32 << 20, false);
         for (int round = Integer.parseInt(args[1]); round > 0; round--) {
             long start = System.nanoTime();
-            Plan plan = Planner.plan(snapshot, options);
+            BalancePlan plan = Planner.plan(snapshot, options);
             System.out.println(
                     (System.nanoTime() - start) / 1_000_000 + " " + plan.moves().size());
         }

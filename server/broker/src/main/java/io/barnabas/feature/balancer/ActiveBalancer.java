@@ -19,7 +19,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.feature.balancer.DescribeBalancerMessages.Preview;
-import io.barnabas.feature.balancer.rules.Plan;
+import io.barnabas.feature.balancer.rules.BalancePlan;
 import io.barnabas.feature.balancer.rules.Planner;
 import io.barnabas.feature.balancer.rules.Snapshot;
 import io.barnabas.server.config.keys.BarnabasConfigs;
@@ -176,13 +176,13 @@ final class ActiveBalancer {
                 });
     }
 
-    private CompletableFuture<Survey> measure() {
+    private CompletableFuture<ClusterSurvey> measure() {
         return rates.measure()
-                .thenCompose(logDirs -> Survey.take(
+                .thenCompose(logDirs -> ClusterSurvey.take(
                         parts, logDirs, rates, runner, stored.orders().drained()));
     }
 
-    private Plan plan(Survey survey, Set<Goal> goals) {
+    private BalancePlan plan(ClusterSurvey survey, Set<Goal> goals) {
         if (runner.hasRelievedVolume(deletionMs)) {
             goals.remove(Goal.VOLUMES);
         }
@@ -205,9 +205,9 @@ final class ActiveBalancer {
     }
 
     /** Plans, and begins or ends the task. A task that misses a goal waits for as long as time may help. */
-    private CompletableFuture<Void> adopt(Survey survey) {
+    private CompletableFuture<Void> adopt(ClusterSurvey survey) {
         Task task = stored.orders().task();
-        Plan plan = plan(survey, goalsOf(task));
+        BalancePlan plan = plan(survey, goalsOf(task));
         begun = isBegun() && !survey.obstacles().isEmpty();
         notes = DescribeBalancerMessages.notesOf(survey, plan);
         // kafka-balance.sh checks the result of a task with a plan, which must not be older than this one.
@@ -281,9 +281,9 @@ final class ActiveBalancer {
         if (broker == OrderChanges.NO_BROKER) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletableFuture<Survey> surveyed = parts.calls()
+        CompletableFuture<ClusterSurvey> surveyed = parts.calls()
                 .allLogDirs()
-                .thenCompose(logDirs -> Survey.take(parts, logDirs, rates, runner, next.drained()));
+                .thenCompose(logDirs -> ClusterSurvey.take(parts, logDirs, rates, runner, next.drained()));
         return surveyed.thenAccept(survey -> throwIfUndrainable(broker, survey.snapshot(), TopicPartition::toString));
     }
 
@@ -371,8 +371,8 @@ final class ActiveBalancer {
                     Errors.REQUEST_TIMED_OUT,
                     "Other previews are waiting for the balancer. Try again in some seconds.");
         } else {
-            CompletableFuture<Survey> surveyed =
-                    rates.measure().thenCompose(logDirs -> Survey.take(parts, logDirs, rates, runner, next.drained()));
+            CompletableFuture<ClusterSurvey> surveyed =
+                    rates.measure().thenCompose(logDirs -> ClusterSurvey.take(parts, logDirs, rates, runner, next.drained()));
             dryRuns++;
             response = surveyed.whenComplete((survey, thrown) -> dryRuns--).thenCompose(survey -> {
                 if (request.drain() != OrderChanges.NO_BROKER) {

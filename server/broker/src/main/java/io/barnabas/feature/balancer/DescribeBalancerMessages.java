@@ -14,7 +14,7 @@ import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.feature.balancer.rules.Handovers;
-import io.barnabas.feature.balancer.rules.Plan;
+import io.barnabas.feature.balancer.rules.BalancePlan;
 import io.barnabas.feature.balancer.rules.Snapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +49,7 @@ final class DescribeBalancerMessages {
     record Preview(List<Move> moves, List<String> notes, List<String> obstacles, List<BalancerBroker> brokers) {
         static final Preview EMPTY = new Preview(List.of(), List.of(), List.of(), List.of());
 
-        static Preview of(Survey survey, Plan plan) {
+        static Preview of(ClusterSurvey survey, BalancePlan plan) {
             return new Preview(
                     plan.moves(),
                     notesOf(survey, plan),
@@ -79,7 +79,7 @@ final class DescribeBalancerMessages {
         }
     }
 
-    static List<String> notesOf(Survey survey, Plan plan) {
+    static List<String> notesOf(ClusterSurvey survey, BalancePlan plan) {
         return Stream.concat(survey.notes().stream(), plan.notes().stream()).toList();
     }
 
@@ -154,9 +154,9 @@ final class DescribeBalancerMessages {
         return all.stream().max(Comparator.comparingDouble(Copying::seconds)).orElse(new Copying(0, throttle));
     }
 
-    private static BalancerBroker broker(Snapshot.Broker broker, Survey survey, Plan plan) {
+    private static BalancerBroker broker(Snapshot.Broker broker, ClusterSurvey survey, BalancePlan plan) {
         LogDirs measured = survey.logDirs().get(broker.id());
-        Plan.Load after = requireNonNull(plan.after().get(broker.id()));
+        BalancePlan.Load after = requireNonNull(plan.after().get(broker.id()));
         BalancerBroker report = new BalancerBroker()
                 .setBrokerId(broker.id())
                 .setRack(broker.rack())
@@ -185,7 +185,7 @@ final class DescribeBalancerMessages {
         return report;
     }
 
-    private static BalancerLoad load(Plan.Load load) {
+    private static BalancerLoad load(BalancePlan.Load load) {
         return new BalancerLoad()
                 .setBytes(load.bytes())
                 .setReplicas(load.replicas())

@@ -35,7 +35,7 @@ final class HandoverRunner {
     private final StoredState stored;
     private final ClusterCalls calls;
     private final Loop loop;
-    private final Survey.Own moves;
+    private final ClusterSurvey.Own moves;
     private final long lagTimeMaxMs;
     /**
      * The partitions whose ISR has just grown. Apache's leader lets a follower join at the high watermark, which stands still
@@ -49,7 +49,7 @@ final class HandoverRunner {
     /** The last result for the stored demotions. A maintenance can last days, and a new one takes 100 ms at 200,000 partitions. */
     private @Nullable Handovers latest;
 
-    HandoverRunner(BalancerParts parts, StoredState stored, Survey.Own moves) {
+    HandoverRunner(BalancerParts parts, StoredState stored, ClusterSurvey.Own moves) {
         this.stored = stored;
         this.calls = parts.calls();
         this.loop = parts.loop();

@@ -27,7 +27,7 @@ final class MoveQueue {
     /**
      * Replaces all queued moves.
      *
-     * @param copies see {@link Survey#operatorsCopies}
+     * @param copies see {@link ClusterSurvey#operatorsCopies}
      */
     void replace(List<Move> planned, Map<Integer, Integer> copies) {
         moves.clear();

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * only then sends requests. So a successor finds all that it has to finish or to clean up. No request is repeated: a move that does
  * not show is dropped, and the next plan has it again if it is still needed.
  */
-final class MoveRunner implements Survey.Own {
+final class MoveRunner implements ClusterSurvey.Own {
     private static final Logger LOG = LoggerFactory.getLogger(MoveRunner.class);
     /** The time for the brokers to learn of new throttles before the copying starts. */
     private static final long THROTTLE_LEAD_MS = 200;
@@ -78,7 +78,7 @@ final class MoveRunner implements Survey.Own {
     }
 
     /** Replaces the moves that have not started. */
-    void enqueue(List<Move> moves, Survey survey) {
+    void enqueue(List<Move> moves, ClusterSurvey survey) {
         queue.replace(moves, survey.operatorsCopies());
         volumes = survey.volumes();
         dropped = false;
@@ -197,7 +197,7 @@ final class MoveRunner implements Survey.Own {
         if (state == null
                 || state.assignment().isBeingReassigned()
                 || !state.replicas().equals(move.from())
-                || !Survey.isHealthy(state, live, drained)
+                || !ClusterSurvey.isHealthy(state, live, drained)
                 || !move.keepsOnly(state.isr())
                 || !live.containsAll(move.to())
                 || !Racks.isAsSafe(racks(move.from()), racks(move.to()))

@@ -71,14 +71,14 @@ final class CachedChunk {
      *   <li>Otherwise after {@link #RETURN_MS} without use, so that its reader can come back.
      * </ol>
      */
-    boolean isEvictable(Need need, long nowMs) {
+    boolean isEvictable(ReadPriority priority, long nowMs) {
         long idleMs = nowMs - usedMs;
         if (chunk == null || isLoading || (chunk.records().isBeingSent() && idleMs < SEND_MS)) {
             return false;
         }
-        if (need == Need.NOW && !isDemanded) {
+        if (priority == ReadPriority.NOW && !isDemanded) {
             return true;
         }
-        return idleMs >= ((need == Need.NOW ? servedBytes > 0 || isRetired : isServedToEnd) ? HAND_OVER_MS : RETURN_MS);
+        return idleMs >= ((priority == ReadPriority.NOW ? servedBytes > 0 || isRetired : isServedToEnd) ? HAND_OVER_MS : RETURN_MS);
     }
 }

@@ -91,7 +91,7 @@ final class ChunkCache {
      * @param depth the number of chunks in the read-ahead; 0 for none
      * @throws ApiException if its download has just failed
      */
-    synchronized @Nullable Chunk poll(TieredLog log, ChunkRange range, Need need, int depth) {
+    synchronized @Nullable Chunk poll(TieredLog log, ChunkRange range, ReadPriority priority, int depth) {
         CachedChunk entry = entries.get(range.key());
         if (entry != null && entry.failure != null) {
             if (loop.nowMs() - entry.usedMs < StoreReads.FAILURE_LIFETIME_MS) {
@@ -101,18 +101,18 @@ final class ChunkCache {
             entry = null;
         }
         if (entry == null) {
-            entry = add(log.logDir(), range, need);
+            entry = add(log.logDir(), range, priority);
         }
         if (entry == null || entry.isRetired) {
             return null;
         }
         entry.usedMs = loop.nowMs();
-        entry.isDemanded |= need != Need.AHEAD;
+        entry.isDemanded |= priority != ReadPriority.AHEAD;
         entry.depth = Math.max(entry.depth, depth);
         if (entry.chunk != null && PageCache.stillHas(entry.loadedNs, time.nanoseconds())) {
             return entry.chunk;
         }
-        if (entry.chunk == null || entry.isLoading || (need == Need.NOW && load(entry, entry.chunk))) {
+        if (entry.chunk == null || entry.isLoading || (priority == ReadPriority.NOW && load(entry, entry.chunk))) {
             entry.waiter = log;
         }
         return null;
@@ -153,14 +153,14 @@ final class ChunkCache {
     }
 
     /** Starts or queues a download. Returns null if it does neither. */
-    private @Nullable CachedChunk add(LogDir logDir, ChunkRange range, Need need) {
-        if (need == Need.NONE || isStopped) {
+    private @Nullable CachedChunk add(LogDir logDir, ChunkRange range, ReadPriority priority) {
+        if (priority == ReadPriority.NONE || isStopped) {
             return null;
         }
         CacheDir dir = dir(logDir);
-        boolean startsNow = waiting.isEmpty() && mayStart(need) && makeRoom(dir, range.sizeBytes(), need);
+        boolean startsNow = waiting.isEmpty() && mayStart(priority) && makeRoom(dir, range.sizeBytes(), priority);
         if (!startsNow
-                && (need == Need.AHEAD || waiting.size() >= config.get().get(REMOTE_LOG_READER_MAX_PENDING_TASKS))) {
+                && (priority == ReadPriority.AHEAD || waiting.size() >= config.get().get(REMOTE_LOG_READER_MAX_PENDING_TASKS))) {
             return null;
         }
         CachedChunk entry = new CachedChunk(range, dir, logDir.path().resolve(".tier-cache-" + nextFileNumber++));
@@ -178,14 +178,14 @@ final class ChunkCache {
     }
 
     /** Whether threads and quota allow another download. */
-    private boolean mayStart(Need need) {
+    private boolean mayStart(ReadPriority priority) {
         KafkaConfig now = config.get();
         long bytesPerSecond = now.get(REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND);
         // A read-ahead leaves half of the saved permits to readers that wait.
-        double keptBytes = need == Need.NOW ? 0 : bytesPerSecond * quotaSeconds / 2;
+        double keptBytes = priority == ReadPriority.NOW ? 0 : bytesPerSecond * quotaSeconds / 2;
         int threads = now.get(REMOTE_LOG_READER_THREADS);
         return quota.available((double) bytesPerSecond, loop.nowMs()) >= keptBytes
-                && downloads < (need == Need.NOW ? threads : threads - threads / 5);
+                && downloads < (priority == ReadPriority.NOW ? threads : threads - threads / 5);
     }
 
     /**
@@ -197,7 +197,7 @@ final class ChunkCache {
      *   <li>A reader that waits may exceed a limit with the only chunk of the cache or of the directory. A read-ahead may not.
      * </ul>
      */
-    private boolean makeRoom(CacheDir dir, int bytes, Need need) {
+    private boolean makeRoom(CacheDir dir, int bytes, ReadPriority priority) {
         if (dir.dir.watch().state().isStalled()) {
             return false;
         }
@@ -205,12 +205,12 @@ final class ChunkCache {
             long nowMs = loop.nowMs();
             for (CachedChunk entry : new ArrayList<>(entries.values())) {
                 if ((isOverLimit(bytes) || (entry.dir.equals(dir) && isOverLimit(dir, bytes)))
-                        && entry.isEvictable(need, nowMs)) {
+                        && entry.isEvictable(priority, nowMs)) {
                     remove(entry);
                 }
             }
         }
-        boolean isUrgent = need == Need.NOW;
+        boolean isUrgent = priority == ReadPriority.NOW;
         return (!isOverLimit(bytes) || (isUrgent && files == 0))
                 && (!isOverLimit(dir, bytes) || (isUrgent && dir.usedBytes == 0));
     }
@@ -231,10 +231,10 @@ final class ChunkCache {
     private void startWaiting() {
         Set<CacheDir> blocked = new LinkedHashSet<>();
         for (CachedChunk entry : new ArrayList<>(waiting)) {
-            if (!mayStart(Need.NOW)) {
+            if (!mayStart(ReadPriority.NOW)) {
                 return;
             }
-            if (!blocked.contains(entry.dir) && makeRoom(entry.dir, entry.range.sizeBytes(), Need.NOW)) {
+            if (!blocked.contains(entry.dir) && makeRoom(entry.dir, entry.range.sizeBytes(), ReadPriority.NOW)) {
                 waiting.remove(entry);
                 start(entry);
             } else if (isOverLimit(entry.range.sizeBytes())) {
@@ -324,7 +324,7 @@ final class ChunkCache {
             boolean isUnwanted = entry.chunk == null
                     ? idleMs >= CachedChunk.RETURN_MS && (entry.failure != null || waiting.contains(entry))
                     : (idleMs >= MAX_IDLE_MS || isOverLimit(0) || isOverLimit(entry.dir, 0))
-                            && entry.isEvictable(Need.NOW, nowMs);
+                            && entry.isEvictable(ReadPriority.NOW, nowMs);
             if (isUnwanted) {
                 remove(entry);
             }
@@ -345,7 +345,7 @@ final class ChunkCache {
                 old.add(entry);
             }
         }
-        if (old.isEmpty() || !mayStart(Need.NOW)) {
+        if (old.isEmpty() || !mayStart(ReadPriority.NOW)) {
             return;
         }
         // Not by their last use, which changes from tick to tick.

@@ -37,7 +37,7 @@ public final class GuardedStoreCalls implements StoreCalls, StoreCalls.Watch {
     private final StoreGeneration generation;
 
     /** One at a time, so that the new leaders of a broker do not crowd out the reads of consumers. */
-    private final Turns listings;
+    private final AsyncSemaphore listings;
 
     /** Completes when the broker has had the time to watch the generation. Deletions wait for it instead of failing after each start. */
     private final CompletableFuture<Void> watched = new CompletableFuture<>();
@@ -67,7 +67,7 @@ public final class GuardedStoreCalls implements StoreCalls, StoreCalls.Watch {
         this.loop = loop;
         this.roundMs = roundMs;
         this.generation = new StoreGeneration(store, claim);
-        this.listings = new Turns(loop, 1);
+        this.listings = new AsyncSemaphore(loop, 1);
     }
 
     /**

@@ -76,7 +76,7 @@ final class IndexCache {
      * @throws ApiException if the lookup has just failed
      */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    <V extends Value> @Nullable V poll(Record key, TieredLog log, Need need, Supplier<CompletableFuture<V>> lookup) {
+    <V extends Value> @Nullable V poll(Record key, TieredLog log, ReadPriority priority, Supplier<CompletableFuture<V>> lookup) {
         synchronized (this) {
             Entry entry = done.get(key);
             long nowMs = loop.nowMs();
@@ -89,8 +89,8 @@ final class IndexCache {
             }
             int limit = config.get().get(REMOTE_LOG_READER_MAX_PENDING_TASKS);
             if (running.replace(key, log) != null
-                    || need == Need.NONE
-                    || running.size() >= (need == Need.NOW ? limit : limit / 2)) {
+                    || priority == ReadPriority.NONE
+                    || running.size() >= (priority == ReadPriority.NOW ? limit : limit / 2)) {
                 return null;
             }
             done.remove(key);

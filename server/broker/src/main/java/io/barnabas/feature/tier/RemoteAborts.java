@@ -52,7 +52,7 @@ final class RemoteAborts {
      * @param stableOffset the last stable offset of the log. The result is complete only below it
      */
     @Nullable
-    List<AbortedTxn> poll(RemoteLog remote, Chunk chunk, long stableOffset, Need need) {
+    List<AbortedTxn> poll(RemoteLog remote, Chunk chunk, long stableOffset, ReadPriority priority) {
         if (chunk.open().isEmpty()) {
             return chunk.aborted();
         }
@@ -62,10 +62,10 @@ final class RemoteAborts {
         long from = chunk.endOffset();
         while (true) {
             long localStart = remote.log().localStartOffset();
-            RemoteSegment segment = from >= localStart ? null : remote.segment(from, need);
+            RemoteSegment segment = from >= localStart ? null : remote.segment(from, priority);
             Found found = from >= localStart
-                    ? inLocalLog(remote, chunk, localStart, endOffset, need)
-                    : segment == null ? null : inSegment(remote, chunk, segment, need);
+                    ? inLocalLog(remote, chunk, localStart, endOffset, priority)
+                    : segment == null ? null : inSegment(remote, chunk, segment, priority);
             if (found == null) {
                 return null;
             }
@@ -81,8 +81,8 @@ final class RemoteAborts {
         }
     }
 
-    private static @Nullable Found inSegment(RemoteLog remote, Chunk chunk, RemoteSegment segment, Need need) {
-        return remote.lookUp(new InSegment(chunk.range().key(), segment.id()), segment, need, store -> {
+    private static @Nullable Found inSegment(RemoteLog remote, Chunk chunk, RemoteSegment segment, ReadPriority priority) {
+        return remote.lookUp(new InSegment(chunk.range().key(), segment.id()), segment, priority, store -> {
             Found indexed = Boolean.TRUE.equals(segment.txnIndexEmpty())
                     ? new Found(List.of(), -1)
                     : searchIndex(store, segment, chunk);
@@ -139,7 +139,7 @@ final class RemoteAborts {
     }
 
     /** If retention deletes a segment during the search, the local start offset changes, and with it the key of the result. */
-    private @Nullable Found inLocalLog(RemoteLog remote, Chunk chunk, long localStart, long endOffset, Need need) {
+    private @Nullable Found inLocalLog(RemoteLog remote, Chunk chunk, long localStart, long endOffset, ReadPriority priority) {
         TieredLog log = remote.log();
         if (log.hasGaps()) {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Segments of " + log.topicPartition() + " are missing");
@@ -147,7 +147,7 @@ final class RemoteAborts {
         InLocalLog key = new InLocalLog(chunk.range().key(), localStart, endOffset, log.truncations());
         Found found = remote.poll(
                 key,
-                need,
+                priority,
                 () -> CompletableFuture.supplyAsync(
                         () -> {
                             try {

@@ -26,14 +26,14 @@ final class RemoteDeleter {
     private static final int LOOKUPS_AT_A_TIME = 10;
 
     private final TierContext context;
-    private final Turns deletions;
-    private final Turns lookups;
+    private final AsyncSemaphore deletions;
+    private final AsyncSemaphore lookups;
     private final Queue<RemoteSegment> discards = new ArrayDeque<>();
 
     RemoteDeleter(TierContext context) {
         this.context = context;
         this.deletions = context.turns(REMOTE_LOG_MANAGER_EXPIRATION_THREAD_POOL_SIZE);
-        this.lookups = new Turns(context.loop(), LOOKUPS_AT_A_TIME);
+        this.lookups = new AsyncSemaphore(context.loop(), LOOKUPS_AT_A_TIME);
     }
 
     /** Reads a partition from ZooKeeper. A deletion cannot be undone, and the roles and the metadata of a broker can be old. */

@@ -83,16 +83,16 @@ final class RemoteLog {
 
     /** Finds the chunk with the first batch at or after an offset. */
     @Nullable
-    Place locate(long offset, Need need) {
+    Place locate(long offset, ReadPriority priority) {
         long from = offset;
         while (from < log.localStartOffset()) {
-            RemoteSegment segment = segment(from, need);
-            ChunkLayout layout = segment == null ? null : layout(segment, need);
+            RemoteSegment segment = segment(from, priority);
+            ChunkLayout layout = segment == null ? null : layout(segment, priority);
             if (segment == null || layout == null) {
                 return null;
             }
             for (int i = layout.floor(from); i < layout.size(); i++) {
-                Chunk chunk = chunk(layout.range(i), need, 0);
+                Chunk chunk = chunk(layout.range(i), priority, 0);
                 if (chunk == null) {
                     isLoading = services.chunks().isLoading(layout.range(i));
                     return null;
@@ -119,7 +119,7 @@ final class RemoteLog {
         long from = served.endOffset();
         int position = served.range().position();
         for (int left = depth; left > 0 && segment != null && from < log.localStartOffset(); position = -1) {
-            ChunkLayout layout = layout(segment, Need.AHEAD);
+            ChunkLayout layout = layout(segment, ReadPriority.AHEAD);
             if (layout == null) {
                 return;
             }
@@ -127,7 +127,7 @@ final class RemoteLog {
                 ChunkRange range = layout.range(i);
                 if (range.position() > position) {
                     left--;
-                    Chunk chunk = chunk(range, Need.AHEAD, depth);
+                    Chunk chunk = chunk(range, ReadPriority.AHEAD, depth);
                     if (chunk != null) {
                         action.accept(chunk);
                     }
@@ -138,9 +138,9 @@ final class RemoteLog {
         }
     }
 
-    private @Nullable Chunk chunk(ChunkRange range, Need need, int depth) {
+    private @Nullable Chunk chunk(ChunkRange range, ReadPriority priority, int depth) {
         try {
-            return services.chunks().poll(log, range, need, depth);
+            return services.chunks().poll(log, range, priority, depth);
         } catch (ApiException e) {
             // The index may have been damaged on its way.
             services.indexes().expire(new LayoutOf(range.segment().id()));
@@ -148,25 +148,25 @@ final class RemoteLog {
         }
     }
 
-    private @Nullable ChunkLayout layout(RemoteSegment segment, Need need) {
+    private @Nullable ChunkLayout layout(RemoteSegment segment, ReadPriority priority) {
         int chunkBytes = services.chunkBytes();
         return segment.sizeBytes() <= chunkBytes
                 ? services.indexes().keep(new LayoutOf(segment.id()), () -> ChunkLayout.whole(segment))
                 : lookUp(
                         new LayoutOf(segment.id()),
                         segment,
-                        need,
+                        priority,
                         store -> ChunkLayout.read(store, segment, chunkBytes));
     }
 
     /** Returns the segment of this log that has an offset. One that the metadata lacks is an error, because its records are missing. */
     @Nullable
-    RemoteSegment segment(long offset, Need need) {
+    RemoteSegment segment(long offset, ReadPriority priority) {
         RemoteSegment found = find(offset);
         int partition = log.topicPartition().partition();
         if (found == null) {
             CatchUpFor key = new CatchUpFor(topicId, partition, offset);
-            CaughtUp earlier = poll(key, need, () -> services.metadata()
+            CaughtUp earlier = poll(key, priority, () -> services.metadata()
                     .catchUp(topicId, partition)
                     .thenApply(latest -> {
                         if (lineage.find(latest, offset) == null) {
@@ -199,11 +199,11 @@ final class RemoteLog {
 
     /** Returns what a store call finds in a segment. */
     <V extends IndexCache.Value> @Nullable V lookUp(
-            Record key, RemoteSegment segment, Need need, StoreCalls.Call<V> call) {
-        return poll(key, need, () -> services.store().submit(segment, 0, call));
+            Record key, RemoteSegment segment, ReadPriority priority, StoreCalls.Call<V> call) {
+        return poll(key, priority, () -> services.store().submit(segment, 0, call));
     }
 
-    <V extends IndexCache.Value> @Nullable V poll(Record key, Need need, Supplier<CompletableFuture<V>> lookup) {
-        return services.indexes().poll(key, log, need, lookup);
+    <V extends IndexCache.Value> @Nullable V poll(Record key, ReadPriority priority, Supplier<CompletableFuture<V>> lookup) {
+        return services.indexes().poll(key, log, priority, lookup);
     }
 }

@@ -90,19 +90,19 @@ final class RemoteReader {
         }
         long limitOffset = isCommitted ? log.lastStableOffset() : log.highWatermark();
         int limitBytes = prepareBytes > 0 ? Math.min(maxBytes, prepareBytes) : maxBytes;
-        Need need = prepareBytes > 0 ? Need.NOW : Need.NONE;
+        ReadPriority priority = prepareBytes > 0 ? ReadPriority.NOW : ReadPriority.NONE;
         RemoteLog remote = new RemoteLog(services, log);
-        RemoteLog.Place place = remote.locate(offset, need);
+        RemoteLog.Place place = remote.locate(offset, priority);
         if (place == null) {
-            return pending(remote, limitBytes, need);
+            return pending(remote, limitBytes, priority);
         }
         Chunk chunk = place.chunk();
         if (chunk == null) {
             return log.tryRead(place.offset(), maxBytes, isolation, minOneMessage, prepareBytes);
         }
-        List<AbortedTxn> aborted = isCommitted ? aborts.poll(remote, chunk, limitOffset, need) : List.of();
+        List<AbortedTxn> aborted = isCommitted ? aborts.poll(remote, chunk, limitOffset, priority) : List.of();
         if (aborted == null) {
-            return pending(remote, limitBytes, need);
+            return pending(remote, limitBytes, priority);
         }
         Chunk.Slice slice;
         try {
@@ -113,7 +113,7 @@ final class RemoteReader {
         }
         int bytes = slice.records().sizeInBytes();
         int depth = services.chunks().onServed(chunk.range(), bytes, slice.endOffset() >= chunk.recordsEndOffset());
-        if (need == Need.NOW && bytes > 0) {
+        if (priority == ReadPriority.NOW && bytes > 0) {
             readAhead(remote, chunk, depth, isCommitted ? limitOffset : -1);
         }
         // Waiting for fetch.min.bytes would not make the read longer.
@@ -134,9 +134,9 @@ final class RemoteReader {
                 .toList();
     }
 
-    private FetchDataInfo pending(RemoteLog remote, int bytes, Need need) {
+    private FetchDataInfo pending(RemoteLog remote, int bytes, ReadPriority priority) {
         return FetchDataInfo.notReady(new FetchDataInfo.Pending(
-                need == Need.NOW ? Math.max(1, Math.min(bytes, services.chunkBytes())) : 0,
+                priority == ReadPriority.NOW ? Math.max(1, Math.min(bytes, services.chunkBytes())) : 0,
                 remote.isLoading(),
                 config.get().get(REMOTE_FETCH_MAX_WAIT_MS)));
     }
@@ -146,7 +146,7 @@ final class RemoteReader {
         try {
             remote.readAhead(served, Math.min(depth, MAX_READ_AHEAD_CHUNKS), ready -> {
                 if (stableOffset >= 0) {
-                    aborts.poll(remote, ready, stableOffset, Need.AHEAD);
+                    aborts.poll(remote, ready, stableOffset, ReadPriority.AHEAD);
                 }
             });
         } catch (ApiException e) {

@@ -28,7 +28,7 @@ final class RemoteRetention {
     private final TierContext context;
     private final RemoteDeleter deleter;
     private final ReplicaPoll poll;
-    private final Turns polls;
+    private final AsyncSemaphore polls;
     private final RetentionClock clock;
     private final Consumer<TieredReplica> repairListener;
 
@@ -41,7 +41,7 @@ final class RemoteRetention {
         this.context = context;
         this.deleter = deleter;
         this.poll = poll;
-        this.polls = new Turns(context.loop(), POLLS_AT_A_TIME);
+        this.polls = new AsyncSemaphore(context.loop(), POLLS_AT_A_TIME);
         this.clock = clock;
         this.repairListener = repairListener;
     }

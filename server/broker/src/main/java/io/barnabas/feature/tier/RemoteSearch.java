@@ -89,7 +89,7 @@ final class RemoteSearch {
     private @Nullable TimestampAndOffset poll(RemoteLog remote) {
         nextOffset = Math.max(nextOffset, log.logStartOffset());
         while (nextOffset < endOffset) {
-            RemoteSegment segment = remote.segment(nextOffset, Need.NOW);
+            RemoteSegment segment = remote.segment(nextOffset, ReadPriority.NOW);
             if (segment == null) {
                 return null;
             }
@@ -110,8 +110,8 @@ final class RemoteSearch {
         InTimeIndex indexKey = new InTimeIndex(segment.id(), timestamp);
         Older older = segment.sizeBytes() <= services.chunkBytes()
                 ? new Older(-1)
-                : remote.lookUp(indexKey, segment, Need.NOW, store -> searchIndex(store, segment));
-        RemoteLog.Place place = older == null ? null : remote.locate(Math.max(nextOffset, older.offset()), Need.NOW);
+                : remote.lookUp(indexKey, segment, ReadPriority.NOW, store -> searchIndex(store, segment));
+        RemoteLog.Place place = older == null ? null : remote.locate(Math.max(nextOffset, older.offset()), ReadPriority.NOW);
         if (older == null || place == null) {
             return null;
         }
@@ -124,7 +124,7 @@ final class RemoteSearch {
         long from = nextOffset;
         Match match = remote.poll(
                 new InChunk(chunk.range().key(), timestamp, from),
-                Need.NOW,
+                ReadPriority.NOW,
                 () -> CompletableFuture.supplyAsync(
                         () -> scan(chunk, from), services.chunks().diskThread(log.logDir())));
         if (match == null) {

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SeenCopies {
     private final @Nullable Watch store;
-    private final Turns lookups;
+    private final AsyncSemaphore lookups;
     private final Set<Uuid> seen = new HashSet<>();
     private final Set<Uuid> missing = new HashSet<>();
 
     /** The store's period for which {@link #seen} holds. */
     private long period = Watch.IN_DOUBT;
 
-    SeenCopies(StoreCalls calls, Turns lookups) {
+    SeenCopies(StoreCalls calls, AsyncSemaphore lookups) {
         this.store = calls.watch().orElse(null);
         this.lookups = lookups;
     }

@@ -41,9 +41,9 @@ final class SegmentCopier {
 
     private final TierContext context;
     private final RemoteDeleter deleter;
-    private final Turns copies;
-    private final Turns quotaTurns;
-    private final Turns retryTurns;
+    private final AsyncSemaphore copies;
+    private final AsyncSemaphore quotaTurns;
+    private final AsyncSemaphore retryTurns;
     private final TokenBucket quota;
 
     /** A thread for each directory, so that a hanging disk stops only its own copies. */
@@ -58,8 +58,8 @@ final class SegmentCopier {
         this.context = context;
         this.deleter = deleter;
         this.copies = context.turns(REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE);
-        this.quotaTurns = new Turns(context.loop(), 1);
-        this.retryTurns = new Turns(context.loop(), 1);
+        this.quotaTurns = new AsyncSemaphore(context.loop(), 1);
+        this.retryTurns = new AsyncSemaphore(context.loop(), 1);
         this.quota = new TokenBucket((double) context.setting(REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_NUM)
                 * context.setting(REMOTE_LOG_MANAGER_COPY_QUOTA_WINDOW_SIZE_SECONDS));
         this.nextRetryMs = context.loop().nowMs();

@@ -31,7 +31,7 @@ record TierContext(
         StoreCalls store,
         TierMetadata metadata,
         TierMetrics metrics,
-        Turns lookups) {
+        AsyncSemaphore lookups) {
     private static final int COPY_ROUNDS = 20;
     private static final long MIN_COPY_MS = 15_000;
 
@@ -56,8 +56,8 @@ record TierContext(
     }
 
     /** Returns as many turns as a pool of the store has threads. */
-    Turns turns(ConfigKey<Integer> poolSize) {
-        return new Turns(loop, setting(setting(poolSize) > 0 ? poolSize : REMOTE_LOG_MANAGER_THREAD_POOL_SIZE));
+    AsyncSemaphore turns(ConfigKey<Integer> poolSize) {
+        return new AsyncSemaphore(loop, setting(setting(poolSize) > 0 ? poolSize : REMOTE_LOG_MANAGER_THREAD_POOL_SIZE));
     }
 
     /** Writes the next state of a segment to the metadata. See {@link TierMetadata#write}. */

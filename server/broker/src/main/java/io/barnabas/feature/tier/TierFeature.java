@@ -48,7 +48,7 @@ public final class TierFeature implements Feature, RemoteTier {
         this.metadata = new TierMetadata(broker, loop);
         var metrics = new TierMetrics(broker.metrics());
         this.context =
-                new TierContext(broker, loop, logs, store, metadata, metrics, new Turns(loop, LOOKUPS_AT_A_TIME));
+                new TierContext(broker, loop, logs, store, metadata, metrics, new AsyncSemaphore(loop, LOOKUPS_AT_A_TIME));
         var deleter = new RemoteDeleter(context);
         this.deletedTopics = new DeletedTopics(context, deleter);
         this.poll = new ReplicaPoll(context, broker.brokerClient("tier-leave-" + broker.brokerId()));

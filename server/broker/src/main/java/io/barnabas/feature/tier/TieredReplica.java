@@ -77,7 +77,7 @@ final class TieredReplica {
 
     private record Failure(String reason, long sinceMs) {}
 
-    private record Survey(long bytes, int segments, int foreignSegments, @Nullable String problem) {}
+    private record RemoteSummary(long bytes, int segments, int foreignSegments, @Nullable String problem) {}
 
     final Work copying = new Work("copy a segment");
     final Work moving = new Work("update the log start offset");
@@ -92,7 +92,7 @@ final class TieredReplica {
     private final SeenCopies copies;
     private final FormerLog formerLog;
     private boolean isRetired;
-    private volatile Survey survey = new Survey(0, 0, 0, null);
+    private volatile RemoteSummary survey = new RemoteSummary(0, 0, 0, null);
 
     /** Returns null unless the broker leads or follows the partition, with a log that has the topic's id. */
     static @Nullable TieredReplica of(TierContext context, TopicPartition name) {
@@ -228,7 +228,7 @@ final class TieredReplica {
         if (problem == null && leads() && !view.lacksEpochs() && !isPurging()) {
             problem = formerLog.check(leaderEpoch(), view, inventory);
         }
-        report(new Survey(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem));
+        report(new RemoteSummary(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem));
         if (leads()) {
             context.metrics()
                     .setLevels(
@@ -275,7 +275,7 @@ final class TieredReplica {
         });
     }
 
-    private void report(Survey next) {
+    private void report(RemoteSummary next) {
         if (next.problem() != null && !next.problem().equals(survey.problem())) {
             LOG.warn("Tiered storage of {}: {}", topicPartition(), next.problem());
         }
@@ -324,7 +324,7 @@ final class TieredReplica {
     /** Any thread may call it. */
     TierStatus.Partition status(@Nullable String readProblem) {
         LogTier tier = log.tier();
-        Survey last = survey;
+        RemoteSummary last = survey;
         Failure stall = tier.isCopying() ? copying.failure : null;
         long copiedEnd = tier.copiedEnd();
         long uncopied = Math.max(copiedEnd, log.localStartOffset());

@@ -44,7 +44,7 @@ final class DamagedReplicas {
     private final ReplicaFetchers fetchers;
     private final LongSupplier nowMs;
     private final Map<LogRepair, Long> aloneSinceMs = Collections.synchronizedMap(new WeakHashMap<>());
-    private final Map<LogRepair, Survey> surveys = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<LogRepair, QueryResults> surveys = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** The ends of logs that were set aside, until the new log has its mark. A full disk can delay that. */
     private final Map<Replica, Long> unmarked = new ConcurrentHashMap<>();
@@ -69,7 +69,7 @@ final class DamagedReplicas {
     }
 
     /** The results of the queries, by broker. They count for {@link #GRACE_MS}. */
-    private record Survey(long requestedMs, Map<Integer, Response> responses) {
+    private record QueryResults(long requestedMs, Map<Integer, Response> responses) {
         Response of(int broker) {
             return responses.getOrDefault(broker, Response.NONE);
         }
@@ -130,9 +130,9 @@ final class DamagedReplicas {
             return log;
         }
         long now = nowMs.getAsLong();
-        Survey known = surveys.get(repair);
+        QueryResults known = surveys.get(repair);
         if (known == null || now - known.requestedMs() >= GRACE_MS) {
-            known = new Survey(now, Map.of());
+            known = new QueryResults(now, Map.of());
         }
         List<Response> inSync =
                 role.isr().stream().filter(id -> id != brokerId).map(known::of).toList();
@@ -171,8 +171,8 @@ final class DamagedReplicas {
     }
 
     /** Queries the other replicas. A new result makes the broker request its role again soon. */
-    private void survey(TopicPartition tp, LeaderAndIsrState role, LogRepair repair, Survey known) {
-        Survey next = new Survey(nowMs.getAsLong(), new ConcurrentHashMap<>());
+    private void survey(TopicPartition tp, LeaderAndIsrState role, LogRepair repair, QueryResults known) {
+        QueryResults next = new QueryResults(nowMs.getAsLong(), new ConcurrentHashMap<>());
         surveys.put(repair, next);
         for (int broker : role.replicas()) {
             if (broker != brokerId) {

@@ -118,7 +118,7 @@ public final class BatchCleaner {
         kept.clear();
         KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
             ByteBuffer key = keys.take();
-            if (batch.isControlBatch() || stays(batch, offset, hasKey ? key : null, hasValue)) {
+            if (batch.isControlBatch() || shouldRetain(batch, offset, hasKey ? key : null, hasValue)) {
                 kept.set(decision.records);
                 decision.keptRecords++;
                 decision.tombstones |= !hasValue;
@@ -129,7 +129,7 @@ public final class BatchCleaner {
         return decision;
     }
 
-    private boolean stays(RecordBatch batch, long offset, @Nullable ByteBuffer key, boolean hasValue) {
+    private boolean shouldRetain(RecordBatch batch, long offset, @Nullable ByteBuffer key, boolean hasValue) {
         if (offset > map.latestOffset()) {
             return true;
         }

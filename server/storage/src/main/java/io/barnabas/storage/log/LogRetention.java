@@ -83,7 +83,7 @@ final class LogRetention {
             deleted += deleteBySize(config.retentionBytes(), this::deleteUnlessRemoteIsOlder);
         }
         if (local.isTierEnabled()) {
-            Deletion locally = (goes, reason) -> deleteCopied(goes, "local " + reason);
+            Deletion locally = (shouldDelete, reason) -> deleteCopied(shouldDelete, "local " + reason);
             deleted += deleteByTime(config.localRetentionMs(), true, locally);
             deleted += deleteBySize(config.localRetentionBytes(), locally);
             if (offsets.hasRemoteRecords()) {
@@ -134,23 +134,23 @@ final class LogRetention {
         }
         return deletion.run(
                 segment -> {
-                    boolean goes = surplus[0] - segment.size() >= 0;
-                    surplus[0] -= goes ? segment.size() : 0;
-                    return goes;
+                    boolean shouldDelete = surplus[0] - segment.size() >= 0;
+                    surplus[0] -= shouldDelete ? segment.size() : 0;
+                    return shouldDelete;
                 },
                 "log retention size " + retentionBytes + " breach");
     }
 
-    private int deleteUnlessRemoteIsOlder(SegmentPredicate goes, String reason) throws IOException {
-        return delete(segment -> !offsets.hasRemoteRecords() && goes.test(segment), reason);
+    private int deleteUnlessRemoteIsOlder(SegmentPredicate shouldDelete, String reason) throws IOException {
+        return delete(segment -> !offsets.hasRemoteRecords() && shouldDelete.test(segment), reason);
     }
 
     /** Deletes segments that tiered storage has, and keeps the log start. If the active one is due, it is rolled so that it can be copied. */
-    private int deleteCopied(SegmentPredicate goes, String reason) throws IOException {
+    private int deleteCopied(SegmentPredicate shouldDelete, String reason) throws IOException {
         List<LogSegment> due;
         lock.lock();
         try {
-            due = local.isClosed() ? List.of() : deletable(goes);
+            due = local.isClosed() ? List.of() : deletable(shouldDelete);
         } finally {
             lock.unlock();
         }
@@ -198,11 +198,11 @@ final class LogRetention {
     }
 
     /** Deletes segments from the oldest on, until the predicate keeps one. */
-    private int delete(SegmentPredicate goes, String reason) throws IOException {
+    private int delete(SegmentPredicate shouldDelete, String reason) throws IOException {
         lock.lock();
         try {
             // The files of a closed log must not change, because the next start relies on them.
-            List<LogSegment> deletable = local.isClosed() ? List.of() : deletable(goes);
+            List<LogSegment> deletable = local.isClosed() ? List.of() : deletable(shouldDelete);
             if (deletable.isEmpty()) {
                 return 0;
             }
@@ -228,12 +228,12 @@ final class LogRetention {
         }
     }
 
-    private List<LogSegment> deletable(SegmentPredicate goes) throws IOException {
+    private List<LogSegment> deletable(SegmentPredicate shouldDelete) throws IOException {
         List<LogSegment> deletable = new ArrayList<>();
         for (LogSegment segment : local.segments().all()) {
             boolean lastAndEmpty = segment == local.segments().last() && segment.size() == 0;
             // Records above the high watermark must not be deleted.
-            if (lastAndEmpty || local.endOf(segment) > offsets.highWatermark() || !goes.test(segment)) {
+            if (lastAndEmpty || local.endOf(segment) > offsets.highWatermark() || !shouldDelete.test(segment)) {
                 break;
             }
             deletable.add(segment);
@@ -244,7 +244,7 @@ final class LogRetention {
     /** One of the two ways to delete segments: for good, or only locally. */
     @FunctionalInterface
     private interface Deletion {
-        int run(SegmentPredicate goes, String reason) throws IOException;
+        int run(SegmentPredicate shouldDelete, String reason) throws IOException;
     }
 
     /** A predicate on a segment that may read its files. */

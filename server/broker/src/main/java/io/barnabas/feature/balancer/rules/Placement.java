@@ -2,7 +2,7 @@ package io.barnabas.feature.balancer.rules;
 
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
-import io.barnabas.feature.balancer.rules.Plan.Load;
+import io.barnabas.feature.balancer.rules.BalancePlan.Load;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -260,13 +260,13 @@ final class Placement {
             return from.rack == UNKNOWN_RACK || Racks.isAsSafe(inRack(from.rack, from), inRack(rack, from));
         }
 
-        boolean mayGo(Host from, Host to) {
+        boolean isMoveAllowed(Host from, Host to) {
             return fits(from, to) && !isBarredFrom(to);
         }
 
         /** Whether it may go there to even out the load, which must not make its topic uneven. */
         boolean mayLevel(Host from, Host to) {
-            return mayGo(from, to) && isFree() && topic.replicas.allows(from, to);
+            return isMoveAllowed(from, to) && isFree() && topic.replicas.allows(from, to);
         }
 
         boolean fits(Host from, Host to) {

@@ -77,7 +77,7 @@ public final class Planner {
     /**
      * Plans the moves for a snapshot. The same arguments give the same plan, in whatever order the snapshot lists brokers and partitions.
      */
-    public static Plan plan(Snapshot snapshot, Options options) {
+    public static BalancePlan plan(Snapshot snapshot, Options options) {
         return new Planner(snapshot, options).plan();
     }
 
@@ -111,8 +111,8 @@ public final class Planner {
         return repairs.drainObstacles(subject).findFirst();
     }
 
-    private Plan plan() {
-        Map<Integer, Plan.Load> before = placement.loads();
+    private BalancePlan plan() {
+        Map<Integer, BalancePlan.Load> before = placement.loads();
         boolean changed = true;
         for (int pass = 0; changed && pass < MAX_PASSES; pass++) {
             changed = false;
@@ -132,7 +132,7 @@ public final class Planner {
                 .flatMap(this::notes)
                 .limit(MAX_NOTES)
                 .toList();
-        return new Plan(moves, notes, before, placement.loads());
+        return new BalancePlan(moves, notes, before, placement.loads());
     }
 
     private boolean pursue(Goal goal) {
@@ -221,8 +221,8 @@ public final class Planner {
         double roomThere = to.room(ceiling) / 1.5;
         long roomBack = from.room(ceiling);
         Swap swap = Swap.find(
-                from.parts.stream().filter(part -> part.bytes <= roomThere && part.mayGo(from, to) && part.isFree()),
-                to.parts.stream().filter(part -> part.bytes <= roomBack && part.mayGo(to, from) && part.isFree()),
+                from.parts.stream().filter(part -> part.bytes <= roomThere && part.isMoveAllowed(from, to) && part.isFree()),
+                to.parts.stream().filter(part -> part.bytes <= roomBack && part.isMoveAllowed(to, from) && part.isFree()),
                 part -> part.bytes,
                 amount,
                 amount.least(from.bytes, from.parts.size()));

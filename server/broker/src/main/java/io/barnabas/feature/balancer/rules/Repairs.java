@@ -86,7 +86,7 @@ final class Repairs {
      */
     private boolean mayTake(Host to, Part part, Host from) {
         boolean mayLoseRack = from.broker.rack() == null && to.broker.rack() != null;
-        return part.mayGo(from, to)
+        return part.isMoveAllowed(from, to)
                 && !(mayLoseRack
                         && restarting.stream()
                                 .anyMatch(host ->
@@ -158,7 +158,7 @@ final class Repairs {
             return false;
         }
         int others = part.inRack(from.rack, from);
-        Disk to = target(part, from, host -> part.inRack(host.rack, from) < others && part.mayGo(from, host));
+        Disk to = target(part, from, host -> part.inRack(host.rack, from) < others && part.isMoveAllowed(from, host));
         if (to == null) {
             return false;
         }

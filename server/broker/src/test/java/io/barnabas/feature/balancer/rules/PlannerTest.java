@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
-import io.barnabas.feature.balancer.rules.Plan.Load;
+import io.barnabas.feature.balancer.rules.BalancePlan.Load;
 import io.barnabas.feature.balancer.rules.Snapshot.LogDir;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +29,7 @@ class PlannerTest {
                 grown.add(1, (1 + random.nextInt(50)) * MB, 0, 1 + i % 3, 1 + (i + 1) % 3);
             }
 
-            Plan plan = grown.plan();
+            BalancePlan plan = grown.plan();
 
             double mean = plan.after().values().stream()
                     .mapToLong(Load::bytes)
@@ -49,7 +49,7 @@ class PlannerTest {
 
         cluster.add(10, MB, 0, 1);
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
         assertEquals(List.of(110L, 100L), megabytes(plan));
         assertEquals(
                 "broker 1 has 13 % more bytes than the mean",
@@ -67,7 +67,7 @@ class PlannerTest {
     void shouldEvenOutWritesWithLeaderChangesAlone() {
         cluster.brokers("a", "b").add(10, MB, MB, 1, 2).add(10, MB, 0, 2, 1);
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
 
         assertEquals(5, plan.moves().size());
         assertEquals(0, copied(plan));
@@ -84,7 +84,7 @@ class PlannerTest {
             cluster.topic("empty").add(8, 0, 0, 1 + i, 1 + (i + 1) % 3);
         }
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
         cluster.apply(plan);
 
         assertEquals(List.of(6L, 6L, 6L, 6L), cluster.counts("archive", false));
@@ -120,7 +120,7 @@ class PlannerTest {
         cluster.brokers("a", "a").topic("large").add(4, 10 * MB, 0, 1).add(4, MB, 0, 2);
         cluster.topic("busy").add(4, 0, MB, 1, 2).add(4, 0, 0, 2, 1);
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
         cluster.apply(plan);
 
         assertEquals(List.of(22L, 22L), megabytes(plan));
@@ -134,8 +134,8 @@ class PlannerTest {
         cluster.brokers("a", "a", "a").topic("large");
         cluster.add(4, 10 * MB, 0, 1).add(4, 2 * MB, 0, 2).add(4, 6 * MB, 0, 3);
 
-        Plan during = cluster.state(3, true, true, false).plan();
-        Plan after = cluster.state(3, true, false, false).plan();
+        BalancePlan during = cluster.state(3, true, true, false).plan();
+        BalancePlan after = cluster.state(3, true, false, false).plan();
 
         assertEquals(List.of(), during.moves());
         assertEquals(List.of(24L, 24L, 24L), megabytes(after));
@@ -145,7 +145,7 @@ class PlannerTest {
     void shouldEvenOutTheCountsOfEmptyPartitions() {
         cluster.brokers("a", "a").add(1, 100 * MB, 0, 1).add(1, 100 * MB, 0, 2).add(50, 0, 0, 1);
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
 
         assertEquals(0, copied(plan));
         assertEquals(25, plan.after().get(2).replicas());
@@ -155,7 +155,7 @@ class PlannerTest {
     void shouldBalanceWithinARackIfNoReplicaMayLeaveIt() {
         cluster.brokers("a", "b", "c", "a").add(100, MB, 0, 1, 2, 3);
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
 
         assertEquals(List.of(51L, 100L, 100L, 49L), megabytes(plan));
         assertTrue(
@@ -177,7 +177,7 @@ class PlannerTest {
     void shouldKeepTwoReplicasInEachOfTwoRacks() {
         cluster.brokers("a", "b", "a", "b", "a").add(20, MB, 0, 1, 2, 3, 4);
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
 
         assertTrue(plan.after().get(5).replicas() > 10);
         plan.moves().forEach(move -> assertTrue(move.to().containsAll(List.of(2, 4)), move::toString));
@@ -201,7 +201,7 @@ class PlannerTest {
     void shouldEvenOutTheDirectoriesOfABroker() {
         cluster.brokers("a").dirs(1, dir("/a", -1, 0), dir("/b", -1, 0)).add(10, 10 * MB, 0, 1);
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
 
         assertEquals(Map.of("/a", 50 * MB, "/b", 50 * MB), plan.after().get(1).bytesByDir());
         assertEquals(List.of(1), plan.moves().get(0).betweenDirs());
@@ -220,7 +220,7 @@ class PlannerTest {
                     true);
         }
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
 
         assertEquals(40 * MB, copied(plan));
         plan.after().values().forEach(load -> assertEquals(4, load.leaders(), 1));
@@ -234,7 +234,7 @@ class PlannerTest {
                 .add(100, MB, 0, 1)
                 .add(100, MB, 0, 2);
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
 
         assertEquals(List.of(80L, 120L), megabytes(plan));
         assertEquals(
@@ -248,7 +248,7 @@ class PlannerTest {
                 .dirs(2, dir("/a", 1_000 * MB, 0), dir("/b", 3_000 * MB, 0))
                 .add(1_000, MB, 0, 2);
 
-        Plan plan = cluster.plan();
+        BalancePlan plan = cluster.plan();
 
         assertEquals(200, (double) plan.after().get(1).bytes() / MB, 10);
         assertEquals(600, (double) plan.after().get(2).bytesByDir().get("/b") / MB, 30);
@@ -362,7 +362,7 @@ class PlannerTest {
     void shouldOnlyDrainIfAskedTo() {
         cluster.brokers("a", "a", "a").drain(3).add(10, 10 * MB, 0, 1).add(2, MB, 0, 3);
 
-        Plan plan = Planner.plan(cluster.snapshot(), new Planner.Options(Set.of(Goal.DRAIN), MB, false));
+        BalancePlan plan = Planner.plan(cluster.snapshot(), new Planner.Options(Set.of(Goal.DRAIN), MB, false));
 
         assertEquals(List.of(100L, 2L, 0L), megabytes(plan));
     }
@@ -418,11 +418,11 @@ class PlannerTest {
         return Planner.whyUndrainable(cluster.snapshot(), Object::toString);
     }
 
-    private static long copied(Plan plan) {
+    private static long copied(BalancePlan plan) {
         return plan.moves().stream().mapToLong(Move::bytes).sum();
     }
 
-    private static List<Long> megabytes(Plan plan) {
+    private static List<Long> megabytes(BalancePlan plan) {
         return plan.after().values().stream().map(load -> load.bytes() / MB).toList();
     }
 }

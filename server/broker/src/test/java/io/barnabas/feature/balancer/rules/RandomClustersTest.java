@@ -52,11 +52,11 @@ class RandomClustersTest {
         assertEquals(EnumSet.allOf(Goal.class), goals.keySet());
     }
 
-    private static Plan check(Random random) {
+    private static BalancePlan check(Random random) {
         TestCluster cluster = randomCluster(random);
         Planner.Options options = TestCluster.options(random.nextInt(4) == 0);
         Snapshot before = cluster.snapshot();
-        Plan plan = Planner.plan(before, options);
+        BalancePlan plan = Planner.plan(before, options);
 
         assertEquals(plan, Planner.plan(shuffled(before, random), options));
         assertEquals(
@@ -97,7 +97,7 @@ class RandomClustersTest {
         }
     }
 
-    private static void checkDirs(TestCluster cluster, Plan plan) {
+    private static void checkDirs(TestCluster cluster, BalancePlan plan) {
         for (Broker broker : cluster.brokers.values()) {
             for (LogDir dir : broker.dirs()) {
                 assertEquals(

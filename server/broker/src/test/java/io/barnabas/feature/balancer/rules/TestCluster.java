@@ -86,11 +86,11 @@ final class TestCluster {
         return new Planner.Options(EnumSet.allOf(Goal.class), MB, begun);
     }
 
-    Plan plan() {
+    BalancePlan plan() {
         return Planner.plan(snapshot(), options(false));
     }
 
-    void apply(Plan plan) {
+    void apply(BalancePlan plan) {
         for (Move move : plan.moves()) {
             Partition old = partitions.get(move.partition());
             List<String> dirs = move.to().stream()

@@ -1,7 +1,7 @@
 package io.barnabas.feature.tier;
 
 /** The urgency with which a reader wants something that is not cached. */
-enum Need {
+enum ReadPriority {
     /** Nothing may be started, because the fetch waits for enough bytes already. */
     NONE,
     /** A read-ahead, which takes only what no waiting reader needs. */

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One measurement of the cluster, as a {@link Snapshot} and as sentences about what the planner has to leave alone. */
-final class Survey {
+final class ClusterSurvey {
     private static final long MINUTE_MS = 60_000;
 
     private final MetadataImage image;
@@ -70,7 +70,7 @@ final class Survey {
         Demotions demotions();
     }
 
-    private Survey(
+    private ClusterSurvey(
             MetadataImage image,
             Map<TopicPartition, ReplicaAssignment> reassignments,
             Map<Integer, LogDirs> logDirs,
@@ -88,7 +88,7 @@ final class Survey {
     }
 
     /** Surveys the cluster, with the write rates that were measured last. The future fails if the controller does not respond. */
-    static CompletableFuture<Survey> take(
+    static CompletableFuture<ClusterSurvey> take(
             BalancerParts parts, Map<Integer, LogDirs> logDirs, WriteRates rates, Own own, Set<Integer> drained) {
         // First, so that a broker that does not respond does not make the other facts old.
         return TierLimits.find(parts.calls(), parts.configs(), parts.loop())
@@ -102,14 +102,14 @@ final class Survey {
                 });
     }
 
-    private static CompletableFuture<Survey> measure(
+    private static CompletableFuture<ClusterSurvey> measure(
             BalancerParts parts, Map<Integer, LogDirs> logDirs, Set<Integer> drained, TierLimits tierLimits) {
         return parts.calls().reassignments().thenCompose(reassignments -> {
             MetadataImage image = parts.calls().metadata();
             return parts.loop()
                     .adopt(parts.encryption()
                             .limits(image.topicNames(), image.brokers().keySet()))
-                    .thenApply(limits -> new Survey(image, reassignments, logDirs, drained, limits, tierLimits));
+                    .thenApply(limits -> new ClusterSurvey(image, reassignments, logDirs, drained, limits, tierLimits));
         });
     }
 

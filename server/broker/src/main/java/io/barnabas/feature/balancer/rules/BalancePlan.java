@@ -12,7 +12,7 @@ import java.util.Map;
  * @param before the load of each broker in the snapshot
  * @param after the same after the moves
  */
-public record Plan(List<Move> moves, List<String> notes, Map<Integer, Load> before, Map<Integer, Load> after) {
+public record BalancePlan(List<Move> moves, List<String> notes, Map<Integer, Load> before, Map<Integer, Load> after) {
     /**
      * The load of a broker.
      *

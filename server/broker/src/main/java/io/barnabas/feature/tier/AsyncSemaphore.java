@@ -7,12 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** A fair semaphore for the asynchronous work of a loop. Each partition waits at most once, which bounds its queue. */
-final class Turns {
+final class AsyncSemaphore {
     private final Loop loop;
     private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
     private int free;
 
-    Turns(Loop loop, int count) {
+    AsyncSemaphore(Loop loop, int count) {
         this.loop = loop;
         this.free = count;
     }
