@@ -119,9 +119,9 @@ public final class BackupCommand extends OfflineTool {
             inventories.add(Inventory.read(Path.of(file)));
         }
         Evidence evidence = Evidence.of(backup, inventories, options.brokers, options.lost, System.currentTimeMillis());
-        Plan plan = Reconciliation.plan(evidence);
+        RestorePlan plan = Reconciliation.plan(evidence);
         print(evidence, plan);
-        List<String> empty = plan.findings(Plan.Finding.EMPTY);
+        List<String> empty = plan.findings(RestorePlan.Finding.EMPTY);
         if (!empty.isEmpty() && !options.acceptEmpty) {
             throw new TerseException(
                     "No disk holds " + Report.some(empty) + ". Nothing was changed.",
@@ -140,7 +140,7 @@ public final class BackupCommand extends OfflineTool {
         }
     }
 
-    private void write(ClusterZnodes zooKeeper, Plan plan, Evidence evidence) {
+    private void write(ClusterZnodes zooKeeper, RestorePlan plan, Evidence evidence) {
         try {
             zooKeeper.write(plan.znodes());
         } catch (CoordinationException e) {
@@ -149,13 +149,13 @@ public final class BackupCommand extends OfflineTool {
         }
         out.println("Wrote " + count(plan.znodes().size(), "znode") + ". Next steps:");
         out.println("  1. Repair users and ACLs, if the cluster has them.");
-        out.println("  2. Start the brokers " + Plan.ids(evidence.inventories().keySet())
+        out.println("  2. Start the brokers " + RestorePlan.ids(evidence.inventories().keySet())
                 + ", and run kafka-doctor.sh. A partition waits for all brokers that have its log.");
         out.println(
                 "  3. Check the topics' settings: zookeeper-backup.sh --zookeeper " + options.zooKeeper + " --confirm");
     }
 
-    private void print(Evidence evidence, Plan plan) {
+    private void print(Evidence evidence, RestorePlan plan) {
         Set<String> paths = plan.znodes().keySet();
         long topics =
                 paths.stream().flatMap(path -> TopicZNode.ofPath(path).stream()).count();
@@ -167,14 +167,14 @@ public final class BackupCommand extends OfflineTool {
                 + (evidence.backup().exists()
                         ? Evidence.time(evidence.backup().header().takenMs())
                         : "none"));
-        out.println("Inventories: brokers " + Plan.ids(evidence.inventories().keySet())
-                + (evidence.lost().isEmpty() ? "" : " (lost: " + Plan.ids(evidence.lost()) + ")"));
+        out.println("Inventories: brokers " + RestorePlan.ids(evidence.inventories().keySet())
+                + (evidence.lost().isEmpty() ? "" : " (lost: " + RestorePlan.ids(evidence.lost()) + ")"));
         out.println("Plan:        " + count(topics, "topic") + " with " + count(partitions, "partition")
                 + ". Leader epochs and producer ids jump far ahead.");
-        for (Plan.Finding kind : Plan.Finding.values()) {
+        for (RestorePlan.Finding kind : RestorePlan.Finding.values()) {
             List<String> lines = plan.findings(kind);
             if (!lines.isEmpty()) {
-                int shown = options.verbose || kind == Plan.Finding.WARNING ? lines.size() : MAX_LINES;
+                int shown = options.verbose || kind == RestorePlan.Finding.WARNING ? lines.size() : MAX_LINES;
                 out.println();
                 out.println(kind.heading + ":");
                 lines.stream().limit(shown).forEach(line -> out.println("  " + line));

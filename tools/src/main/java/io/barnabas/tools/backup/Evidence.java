@@ -97,7 +97,7 @@ record Evidence(
         missing.removeAll(lost);
         if (!missing.isEmpty()) {
             throw new TerseException(
-                    "These brokers have no inventory: " + Plan.ids(missing) + ".",
+                    "These brokers have no inventory: " + RestorePlan.ids(missing) + ".",
                     "take it with --inventory. Only if a broker's disks are gone, or it has left the cluster, declare"
                             + " it with --lost.");
         }

@@ -1,9 +1,9 @@
 package io.barnabas.tools.backup;
 
-import static io.barnabas.tools.backup.Plan.Finding.EXPIRING;
-import static io.barnabas.tools.backup.Plan.Finding.IN_DOUBT;
-import static io.barnabas.tools.backup.Plan.Finding.NOT_REPEATED;
-import static io.barnabas.tools.backup.Plan.Finding.WARNING;
+import static io.barnabas.tools.backup.RestorePlan.Finding.EXPIRING;
+import static io.barnabas.tools.backup.RestorePlan.Finding.IN_DOUBT;
+import static io.barnabas.tools.backup.RestorePlan.Finding.NOT_REPEATED;
+import static io.barnabas.tools.backup.RestorePlan.Finding.WARNING;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.balancer.Demotions;
@@ -41,7 +41,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Makes the {@link Plan} of a restore or a rebuild. The disks take precedence over the backup. */
+/** Makes the {@link RestorePlan} of a restore or a rebuild. The disks take precedence over the backup. */
 final class Reconciliation {
 
     /** The highest leader epoch that leaves room for a jump. */
@@ -55,12 +55,12 @@ final class Reconciliation {
 
     private final Evidence evidence;
     private final Backup backup;
-    private final Plan plan;
+    private final RestorePlan plan;
 
     private Reconciliation(Evidence evidence) {
         this.evidence = evidence;
         this.backup = evidence.backup();
-        this.plan = new Plan(backup);
+        this.plan = new RestorePlan(backup);
     }
 
     /**
@@ -69,7 +69,7 @@ final class Reconciliation {
      * @throws TerseException if the disks contradict each other
      * @throws IllegalArgumentException if a znode of the backup is invalid
      */
-    static Plan plan(Evidence evidence) {
+    static RestorePlan plan(Evidence evidence) {
         Reconciliation all = new Reconciliation(evidence);
         all.plan.put(ClusterIdZNode.PATH, ClusterIdZNode.encode(evidence.clusterId()));
         all.plan.remove(UnconfirmedZNode.DISKS);
@@ -236,7 +236,7 @@ final class Reconciliation {
     /** Ends the maintenance of the backup's time. The displaced leaders stay, because the backup's replicas may be reordered. */
     private void undemote(Demotions saved) {
         if (!saved.demoted().isEmpty()) {
-            plan.note(NOT_REPEATED, "The demotion of brokers " + Plan.ids(saved.demoted()) + ".");
+            plan.note(NOT_REPEATED, "The demotion of brokers " + RestorePlan.ids(saved.demoted()) + ".");
             Demotions ended = new Demotions(new TreeSet<>(), saved.brokers(), saved.displaced());
             plan.put(BalancerZNode.DEMOTIONS, BalancerZNode.encodeDemotions(ended));
         }

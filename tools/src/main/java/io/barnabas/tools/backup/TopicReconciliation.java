@@ -1,19 +1,19 @@
 package io.barnabas.tools.backup;
 
-import static io.barnabas.tools.backup.Plan.Finding.ADDED_PARTITIONS;
-import static io.barnabas.tools.backup.Plan.Finding.BEHIND;
-import static io.barnabas.tools.backup.Plan.Finding.DELETED_TOPIC;
-import static io.barnabas.tools.backup.Plan.Finding.DIVERGED;
-import static io.barnabas.tools.backup.Plan.Finding.EMPTY;
-import static io.barnabas.tools.backup.Plan.Finding.ENCRYPTED;
-import static io.barnabas.tools.backup.Plan.Finding.MOVED;
-import static io.barnabas.tools.backup.Plan.Finding.NEW_TOPIC;
-import static io.barnabas.tools.backup.Plan.Finding.NOT_REPEATED;
-import static io.barnabas.tools.backup.Plan.Finding.REPLACED_TOPIC;
-import static io.barnabas.tools.backup.Plan.Finding.TIERED;
-import static io.barnabas.tools.backup.Plan.Finding.UNTIERED;
-import static io.barnabas.tools.backup.Plan.Finding.WAITING;
-import static io.barnabas.tools.backup.Plan.Finding.WARNING;
+import static io.barnabas.tools.backup.RestorePlan.Finding.ADDED_PARTITIONS;
+import static io.barnabas.tools.backup.RestorePlan.Finding.BEHIND;
+import static io.barnabas.tools.backup.RestorePlan.Finding.DELETED_TOPIC;
+import static io.barnabas.tools.backup.RestorePlan.Finding.DIVERGED;
+import static io.barnabas.tools.backup.RestorePlan.Finding.EMPTY;
+import static io.barnabas.tools.backup.RestorePlan.Finding.ENCRYPTED;
+import static io.barnabas.tools.backup.RestorePlan.Finding.MOVED;
+import static io.barnabas.tools.backup.RestorePlan.Finding.NEW_TOPIC;
+import static io.barnabas.tools.backup.RestorePlan.Finding.NOT_REPEATED;
+import static io.barnabas.tools.backup.RestorePlan.Finding.REPLACED_TOPIC;
+import static io.barnabas.tools.backup.RestorePlan.Finding.TIERED;
+import static io.barnabas.tools.backup.RestorePlan.Finding.UNTIERED;
+import static io.barnabas.tools.backup.RestorePlan.Finding.WAITING;
+import static io.barnabas.tools.backup.RestorePlan.Finding.WARNING;
 
 import io.barnabas.common.Quantities;
 import io.barnabas.common.TopicPartition;
@@ -51,13 +51,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds one topic to a {@link Plan}. Every broker that has a log of a partition becomes its replica, so no broker has a reason to
+ * Adds one topic to a {@link RestorePlan}. Every broker that has a log of a partition becomes its replica, so no broker has a reason to
  * delete one. No partition gets a leader: the controller elects the most complete log when those brokers have recovered theirs.
  */
 final class TopicReconciliation {
 
     private final Evidence evidence;
-    private final Plan plan;
+    private final RestorePlan plan;
     private final String topic;
     private final List<Replica> replicas;
     private final SortedMap<Integer, List<Replica>> byPartition = new TreeMap<>();
@@ -96,7 +96,7 @@ final class TopicReconciliation {
      * @throws TerseException if the logs belong to different topics
      */
     TopicReconciliation(
-            Evidence evidence, Plan plan, String topic, List<Replica> replicas, Map<String, Boolean> tieredIds) {
+            Evidence evidence, RestorePlan plan, String topic, List<Replica> replicas, Map<String, Boolean> tieredIds) {
         this.evidence = evidence;
         this.plan = plan;
         this.topic = topic;
@@ -237,10 +237,10 @@ final class TopicReconciliation {
                 .distinct()
                 .toList();
         if (before.isBeingReassigned()) {
-            plan.note(NOT_REPEATED, "The move of " + partition + " to " + Plan.ids(before.targetReplicas()) + ".");
+            plan.note(NOT_REPEATED, "The move of " + partition + " to " + RestorePlan.ids(before.targetReplicas()) + ".");
         }
         if (!before.replicas().isEmpty() && !Set.copyOf(brokers).equals(Set.copyOf(before.replicas()))) {
-            plan.note(MOVED, partition + ": " + Plan.ids(brokers) + " instead of " + Plan.ids(before.replicas()));
+            plan.note(MOVED, partition + ": " + RestorePlan.ids(brokers) + " instead of " + RestorePlan.ids(before.replicas()));
         }
         LogEnd best = LogEnd.mostComplete(ends).orElseThrow();
         List<Integer> candidates = brokers.stream().filter(holders::contains).toList();
@@ -295,7 +295,7 @@ final class TopicReconciliation {
             awaited = List.copyOf(evidence.lost());
         }
         if (!awaited.isEmpty()) {
-            plan.note(WAITING, partition + " waits for " + Plan.ids(awaited));
+            plan.note(WAITING, partition + " waits for " + RestorePlan.ids(awaited));
             List<Integer> brokers =
                     Stream.concat(before.stream(), awaited.stream()).distinct().toList();
             return new Placement(brokers, awaited, awaited);

@@ -78,7 +78,7 @@ public final class ConsoleProducer extends Tool {
         Thread onExit = new Thread(() -> producer.close(CLOSE_ON_EXIT_MS), "producer-shutdown-hook");
         Runtime.getRuntime().addShutdownHook(onExit);
         if (terminal) {
-            producer.unreachable().thenAccept(this::endWhileSomebodyTypes);
+            producer.unreachable().thenAccept(this::exitWhileReading);
         }
         try {
             MisspeltTopic.report(options.topic, producerSettings, this::hint);
@@ -100,7 +100,7 @@ public final class ConsoleProducer extends Tool {
     }
 
     /** Exits the process, because the main thread is blocked in a read of the input that cannot be interrupted. */
-    private void endWhileSomebodyTypes(ApiException failure) {
+    private void exitWhileReading(ApiException failure) {
         Thread ending = new Thread(
                 () -> {
                     err.println();

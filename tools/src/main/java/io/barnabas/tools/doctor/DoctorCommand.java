@@ -231,7 +231,7 @@ public final class DoctorCommand extends Tool {
         boolean blocked = false;
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
-            Finding finding = !blocked || step.standsAlone()
+            Finding finding = !blocked || step.runsAfterFailure()
                     ? step.examine(examination)
                     : Finding.skipped("not checked: an earlier step failed");
             show(padded((i + 1) + " " + step.name(), NAME_WIDTH + 2), finding);

@@ -6,7 +6,7 @@ interface Step {
     String name();
 
     /** Whether it can run although an earlier step has failed. */
-    default boolean standsAlone() {
+    default boolean runsAfterFailure() {
         return false;
     }
 

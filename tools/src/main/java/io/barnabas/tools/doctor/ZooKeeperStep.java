@@ -32,7 +32,7 @@ final class ZooKeeperStep implements Step {
     }
 
     @Override
-    public boolean standsAlone() {
+    public boolean runsAfterFailure() {
         return true;
     }
 

@@ -19,7 +19,7 @@ import io.barnabas.tools.Progress;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
-import io.barnabas.tools.encryption.Survey.Kind;
+import io.barnabas.tools.encryption.EncryptionSurvey.Kind;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -86,7 +86,7 @@ public final class EncryptionCommand extends AdminTool {
         }
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, "kafka-encryption")) {
             describeTopics(admin, options.topics);
-            Survey survey = Survey.take(admin, options.topics);
+            EncryptionSurvey survey = EncryptionSurvey.take(admin, options.topics);
             int broker = survey.anyOfOurs().id();
             if (options.status) {
                 status(admin, survey);
@@ -122,7 +122,7 @@ public final class EncryptionCommand extends AdminTool {
                 "If you lose this file, you lose all encrypted records. Keep a copy, apart from the backups of the disks.");
     }
 
-    private void status(Admin admin, Survey survey) throws ExecutionException, InterruptedException {
+    private void status(Admin admin, EncryptionSurvey survey) throws ExecutionException, InterruptedException {
         Map<String, Boolean> wanted = new HashMap<>();
         survey.replicas().stream()
                 .filter(each -> each.log() != null)
@@ -138,11 +138,11 @@ public final class EncryptionCommand extends AdminTool {
         report.status(survey, topic -> wanted.getOrDefault(topic, byDefault), !options.topics.isEmpty());
     }
 
-    private int verify(Survey survey, Path backup) throws IOException {
+    private int verify(EncryptionSurvey survey, Path backup) throws IOException {
         Set<String> names = KeyFile.names(backup);
         out.println(backup + " has the master keys " + String.join(", ", names) + ".");
         return conclude(
-                Remaining.ofBackup(survey, names),
+                RemainingWork.ofBackup(survey, names),
                 "It has every master key that the brokers need. Old copies of the disks may need older ones.",
                 "It is not proven that this file opens all encrypted records.");
     }
@@ -153,7 +153,7 @@ public final class EncryptionCommand extends AdminTool {
                 + Report.some(List.copyOf(options.topics)) + ".");
         return follow(
                 admin,
-                survey -> Remaining.ofSettings(survey, topic -> options.enable, null),
+                survey -> RemainingWork.ofSettings(survey, topic -> options.enable, null),
                 "All replicas are " + (options.enable ? "encrypted." : "plain."),
                 "Not all replicas are " + (options.enable ? "encrypted" : "plain") + " yet.");
     }
@@ -172,7 +172,7 @@ public final class EncryptionCommand extends AdminTool {
         }
         return follow(
                 admin,
-                survey -> Remaining.ofSettings(
+                survey -> RemainingWork.ofSettings(
                         survey,
                         topic -> topics.contains(topic) ? own.getOrDefault(topic, options.enable) : null,
                         options.enable),
@@ -191,12 +191,12 @@ public final class EncryptionCommand extends AdminTool {
                 "Encryption is off. Removed the default, and the setting of " + count(topics.size(), "topic") + ".");
         return follow(
                 admin,
-                Remaining::ofAnyKey,
+                RemainingWork::ofAnyKey,
                 "No broker has encrypted records or keys. Apache Kafka can open the log directories now.",
                 "Apache Kafka cannot open the log directories of these brokers yet. Keep the master key, and run this again.");
     }
 
-    private int rotate(Admin admin, Survey before) throws IOException, ExecutionException, InterruptedException {
+    private int rotate(Admin admin, EncryptionSurvey before) throws IOException, ExecutionException, InterruptedException {
         String added = options.keyFile == null ? null : KeyFile.addKey(Path.of(options.keyFile));
         if (added != null) {
             out.println("Added the master key " + added + " to " + options.keyFile
@@ -229,13 +229,13 @@ public final class EncryptionCommand extends AdminTool {
         }
         return follow(
                 admin,
-                survey -> Remaining.ofOldKeys(survey, newest, failures, added),
+                survey -> RemainingWork.ofOldKeys(survey, newest, failures, added),
                 "No broker needs an older master key. You can remove it from the brokers. Old copies of the disks"
                         + " still need it, and stay readable while it exists.",
                 "Keep the old master key: these brokers may still need it. To finish, run --rotate without --key-file.");
     }
 
-    private int follow(Admin admin, Function<Survey, Remaining> goal, String reached, String missed)
+    private int follow(Admin admin, Function<EncryptionSurvey, RemainingWork> goal, String reached, String missed)
             throws ExecutionException, InterruptedException {
         if (options.noWait) {
             out.println("The brokers go on in the background. --status shows their progress.");
@@ -243,10 +243,10 @@ public final class EncryptionCommand extends AdminTool {
         }
         out.println("Waiting for the brokers. Ctrl-C does not stop them.");
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.timeoutSeconds);
-        Remaining remaining;
+        RemainingWork remaining;
         try {
             for (int idlePolls = 0; ; idlePolls++) {
-                remaining = goal.apply(Survey.take(admin, options.topics));
+                remaining = goal.apply(EncryptionSurvey.take(admin, options.topics));
                 if (remaining.isWorking()) {
                     idlePolls = -1;
                 }
@@ -262,7 +262,7 @@ public final class EncryptionCommand extends AdminTool {
         return conclude(remaining, reached, missed);
     }
 
-    private int conclude(Remaining remaining, String reached, String missed) {
+    private int conclude(RemainingWork remaining, String reached, String missed) {
         if (remaining.sentences().isEmpty()) {
             out.println(reached);
             return SUCCESS;

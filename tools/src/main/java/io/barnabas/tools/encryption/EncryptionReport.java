@@ -9,8 +9,8 @@ import static java.util.stream.Collectors.toList;
 
 import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
 import io.barnabas.tools.Report;
-import io.barnabas.tools.encryption.Survey.Broker;
-import io.barnabas.tools.encryption.Survey.Replica;
+import io.barnabas.tools.encryption.EncryptionSurvey.Broker;
+import io.barnabas.tools.encryption.EncryptionSurvey.Replica;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +25,7 @@ final class EncryptionReport extends Report {
     }
 
     /** @param encrypted whether the settings ask to encrypt a topic */
-    void status(Survey survey, Predicate<String> encrypted, boolean eachReplica) {
+    void status(EncryptionSurvey survey, Predicate<String> encrypted, boolean eachReplica) {
         out.println("Topics without a setting of their own are "
                 + (survey.anyOfOurs().response().encryptsByDefault() ? "encrypted." : "not encrypted."));
         table(
@@ -65,10 +65,10 @@ final class EncryptionReport extends Report {
         } else {
             topics(survey, encrypted);
         }
-        sentences("Problems", Remaining.problems(survey, encrypted).sentences());
+        sentences("Problems", RemainingWork.problems(survey, encrypted).sentences());
     }
 
-    private void topics(Survey survey, Predicate<String> encrypted) {
+    private void topics(EncryptionSurvey survey, Predicate<String> encrypted) {
         TreeMap<String, List<Replica>> topics = survey.replicas().stream()
                 .collect(groupingBy(each -> each.partition().topic(), TreeMap::new, toList()));
         table(

@@ -33,7 +33,7 @@ final class KafkaOrder {
      * Returns the iteration order of a hash table after {@code putAll} of a second one. It can differ, because the table is resized in
      * advance.
      */
-    static List<TopicPartition> ofPoured(Collection<TopicPartition> into, Collection<TopicPartition> poured) {
+    static List<TopicPartition> afterPutAll(Collection<TopicPartition> into, Collection<TopicPartition> poured) {
         // The size that JDK 17 gives an empty table in putAll. Newer JDKs sometimes choose a smaller one.
         Map<Key, Boolean> table = into.isEmpty() ? new HashMap<>(poured.size() * 4 / 3 + 1) : table(into);
         table.putAll(table(poured));

@@ -228,7 +228,7 @@ final class ResetPlanner {
         }
         Map<TopicPartition, Long> ends = without.isEmpty() ? Map.of() : cluster.offsets(without, OffsetSpec.LATEST);
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
-        for (TopicPartition partition : KafkaOrder.ofPoured(with, without)) {
+        for (TopicPartition partition : KafkaOrder.afterPutAll(with, without)) {
             Long end = ends.get(partition);
             offsets.put(partition, end == null ? committed.get(partition).offset() : end);
         }

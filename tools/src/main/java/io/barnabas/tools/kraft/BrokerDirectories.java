@@ -25,7 +25,7 @@ final class BrokerDirectories {
     static final String DECRYPT = "run kafka-encryption.sh --disable --all until no log is encrypted.";
 
     private final ExportFence fence;
-    private final Plan plan;
+    private final ExportPlan plan;
     private final List<MetaFile> metas = new ArrayList<>();
     private final int brokerId;
 
@@ -35,7 +35,7 @@ final class BrokerDirectories {
      * @param configuredId negative if the settings have none
      * @throws TerseException if they are in use, or are not those of one broker of this cluster
      */
-    BrokerDirectories(ExportFence fence, Plan plan, List<Path> dirs, int configuredId) throws IOException {
+    BrokerDirectories(ExportFence fence, ExportPlan plan, List<Path> dirs, int configuredId) throws IOException {
         this.fence = fence;
         this.plan = plan;
         String id = configuredId < 0 ? "" : Integer.toString(configuredId);
@@ -84,7 +84,7 @@ final class BrokerDirectories {
             plan.line("KRaft already uses these directories. Nothing was changed.");
             return;
         }
-        Obstacles.addIfRunning(plan, fence);
+        ExportPreconditions.addIfRunning(plan, fence);
         checkOrder(export, options.execute && !options.check);
         // The remaining checks say nothing about directories that are in use or are KRaft's.
         plan.throwIfRefused();
@@ -97,7 +97,7 @@ final class BrokerDirectories {
             checkDirectory(meta, epoch, lost.contains(brokerId));
         }
         List<Topic> topics = cluster.topics();
-        topics.stream().filter(topic -> topic.id().isEmpty()).forEach(topic -> Obstacles.addOfTopic(plan, topic, lost));
+        topics.stream().filter(topic -> topic.id().isEmpty()).forEach(topic -> ExportPreconditions.addOfTopic(plan, topic, lost));
         Map<ConfigEntity, Map<String, String>> configs = cluster.topicAndBrokerConfigs();
         LogCheck logs = new LogCheck(plan, brokerId, topics, configs, lost);
         logs.check(metas.stream().map(MetaFile::dir).toList());

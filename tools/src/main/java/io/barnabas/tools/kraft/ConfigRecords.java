@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Converts stored settings, SCRAM credentials and quotas to metadata records, and adds what it must leave out to the plan. */
 final class ConfigRecords {
 
-    private final Plan plan;
+    private final ExportPlan plan;
     private final List<KafkaConfig> brokerFiles;
     private final Set<Integer> lost;
     private final List<byte[]> records = new ArrayList<>();
@@ -35,7 +35,7 @@ final class ConfigRecords {
     private int quotas;
 
     /** @param brokerFiles have the keys of the brokers' secrets */
-    ConfigRecords(Plan plan, List<KafkaConfig> brokerFiles, Set<Integer> lost) {
+    ConfigRecords(ExportPlan plan, List<KafkaConfig> brokerFiles, Set<Integer> lost) {
         this.plan = plan;
         this.brokerFiles = brokerFiles;
         this.lost = lost;

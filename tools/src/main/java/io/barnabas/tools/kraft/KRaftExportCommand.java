@@ -101,8 +101,8 @@ public final class KRaftExportCommand extends OfflineTool {
         }
     }
 
-    private Plan plan(ExportFence fence) {
-        return new Plan(out, options.verbose, fence.mark().isPresent());
+    private ExportPlan plan(ExportFence fence) {
+        return new ExportPlan(out, options.verbose, fence.mark().isPresent());
     }
 
     private void runOnBroker() throws IOException {
@@ -135,7 +135,7 @@ public final class KRaftExportCommand extends OfflineTool {
                     + " are not marked as exported. Nothing was changed.");
             return;
         }
-        Plan plan = plan(fence);
+        ExportPlan plan = plan(fence);
         plan.line("Cluster:     " + fence.clusterId());
         plan.line("Exported:    " + Instant.ofEpochMilli(export.timeMs()) + ", for the controllers "
                 + export.controllers());

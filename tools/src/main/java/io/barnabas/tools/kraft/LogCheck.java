@@ -32,7 +32,7 @@ final class LogCheck {
 
     static final String REMOTE_METADATA = io.barnabas.storage.tier.MetadataRecords.TOPIC;
 
-    private final Plan plan;
+    private final ExportPlan plan;
     private final Map<ConfigEntity, Map<String, String>> configs;
     private final boolean hasTier;
     private final Map<TopicPartition, Replica> replicas = new TreeMap<>();
@@ -47,7 +47,7 @@ final class LogCheck {
     private record Replica(Uuid topicId, int leaderEpoch, boolean isTrusted) {}
 
     LogCheck(
-            Plan plan,
+            ExportPlan plan,
             int brokerId,
             List<Topic> topics,
             Map<ConfigEntity, Map<String, String>> configs,

@@ -35,7 +35,7 @@ final class MetadataExport {
 
     private final ExportFence fence;
     private final StoppedCluster cluster;
-    private final Plan plan;
+    private final ExportPlan plan;
     private final Set<Integer> controllers;
     private final Set<Integer> lost;
     private final List<ControllerDirectory> directories;
@@ -47,7 +47,7 @@ final class MetadataExport {
     MetadataExport(
             ExportFence fence,
             StoppedCluster cluster,
-            Plan plan,
+            ExportPlan plan,
             Path output,
             Set<Integer> controllers,
             Set<Integer> lost) {
@@ -68,7 +68,7 @@ final class MetadataExport {
      * @throws TerseException if it is refused
      */
     void run(List<KafkaConfig> brokerFiles, boolean execute) throws IOException {
-        Obstacles.addIfRunning(plan, fence);
+        ExportPreconditions.addIfRunning(plan, fence);
         checkDirectories();
         if (fence.mark().filter(KRaftExport::isFinished).isPresent()) {
             plan.throwIfRefused();
@@ -136,7 +136,7 @@ final class MetadataExport {
     }
 
     private void read(List<KafkaConfig> brokerFiles, Uuid exportId) {
-        Obstacles.addOfCluster(plan, cluster);
+        ExportPreconditions.addOfCluster(plan, cluster);
         records.add(MetadataRecords.metadataVersion());
         List<Topic> topics = cluster.topics();
         topics.forEach(this::addTopic);
@@ -175,12 +175,12 @@ final class MetadataExport {
     }
 
     private void addTopic(Topic topic) {
-        Obstacles.addOfTopic(plan, topic, lost);
+        ExportPreconditions.addOfTopic(plan, topic, lost);
         Uuid id = topic.id().orElse(Uuid.ZERO_UUID);
         records.add(MetadataRecords.topic(topic.name(), id));
         for (Partition partition : topic.partitions()) {
             brokers.addAll(partition.assignment().replicas());
-            records.add(MetadataRecords.partition(id, partition, Obstacles.isr(partition, lost)));
+            records.add(MetadataRecords.partition(id, partition, ExportPreconditions.isr(partition, lost)));
         }
     }
 

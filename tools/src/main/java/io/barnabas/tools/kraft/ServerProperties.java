@@ -61,7 +61,7 @@ final class ServerProperties {
         this.config = config;
     }
 
-    static void addOfController(Plan plan, Set<Integer> controllers, boolean hasAcls) {
+    static void addOfController(ExportPlan plan, Set<Integer> controllers, boolean hasAcls) {
         String heading = "The server.properties of each controller, besides the lines that --broker prints for it";
         Stream.of(
                         "process.roles=controller",
@@ -90,7 +90,7 @@ final class ServerProperties {
     }
 
     /** @param dynamic the broker's stored settings */
-    void addChanges(Plan plan, int brokerId, ExportFence fence, Map<String, String> dynamic) {
+    void addChanges(ExportPlan plan, int brokerId, ExportFence fence, Map<String, String> dynamic) {
         Map<String, String> changed = Kafka4Settings.adapt(file);
         Kafka4Settings.ONLY_IN_FILE.stream()
                 .filter(dynamic::containsKey)
@@ -155,7 +155,7 @@ final class ServerProperties {
     }
 
     /** Gives the controllers' listener the protection of the listener between brokers. */
-    private void changeListeners(Plan plan, Map<String, String> changed) {
+    private void changeListeners(ExportPlan plan, Map<String, String> changed) {
         ListenerConfig listeners = config.listeners();
         String name = listeners.securityProtocols().containsKey("CONTROLLER") ? "KRAFT_CONTROLLER" : "CONTROLLER";
         String prefix = "listener.name." + name.toLowerCase(Locale.ROOT) + ".";
@@ -187,7 +187,7 @@ final class ServerProperties {
         }
     }
 
-    private void changeAuthorizer(Plan plan, Map<String, String> changed) {
+    private void changeAuthorizer(ExportPlan plan, Map<String, String> changed) {
         if (!hasAuthorizer()) {
             return;
         }
@@ -216,7 +216,7 @@ final class ServerProperties {
     }
 
     /** Replaces the built-in store by the plugin that has the same layout. */
-    private void changeStore(Plan plan, Map<String, String> changed, String clusterId) {
+    private void changeStore(ExportPlan plan, Map<String, String> changed, String clusterId) {
         if (!file.getOrDefault(TIER + "url", "").isBlank()) {
             String prefix = file.getOrDefault("remote.log.storage.manager.impl.prefix", "rsm.config.");
             Stream.of("url", "s3.endpoint", "s3.region", "s3.path.style")

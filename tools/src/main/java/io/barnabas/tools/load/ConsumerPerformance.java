@@ -37,15 +37,15 @@ public final class ConsumerPerformance extends Tool {
     @Mixin
     final ConsumerPerformanceOptions options = new ConsumerPerformanceOptions();
 
-    private final Progress progress;
+    private final ProgressLine progress;
 
-    ConsumerPerformance(PrintStream out, PrintStream err, Progress progress) {
+    ConsumerPerformance(PrintStream out, PrintStream err, ProgressLine progress) {
         super(Syntax.JOPT, out, err);
         this.progress = progress;
     }
 
     public static void main(String[] args) {
-        exit(new ConsumerPerformance(System.out, System.err, Progress.onTerminal(System.err)), args);
+        exit(new ConsumerPerformance(System.out, System.err, ProgressLine.onTerminal(System.err)), args);
     }
 
     @Override

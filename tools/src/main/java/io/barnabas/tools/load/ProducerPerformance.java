@@ -186,7 +186,7 @@ public final class ProducerPerformance extends Tool {
         Transactions transactions = new Transactions(producer, transactionMs);
         transactions.init();
         stats = new LatencyStats(records, WINDOW_MS, System.currentTimeMillis(), out);
-        Throttle throttle = new Throttle(throughput, System.nanoTime());
+        RateLimiter throttle = new RateLimiter(throughput, System.nanoTime());
         for (long i = 0; i < records && unreachable == null; i++) {
             throttle.await(i);
             byte[] payload = payloads.next(i);

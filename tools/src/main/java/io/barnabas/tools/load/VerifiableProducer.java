@@ -107,7 +107,7 @@ public final class VerifiableProducer extends Tool {
         }
         Producer<String, String> producer = Clients.producer(settings(), Serializers.string());
         long startMs = System.currentTimeMillis();
-        Throttle throttle = new Throttle(rate, System.nanoTime());
+        RateLimiter throttle = new RateLimiter(rate, System.nanoTime());
         // Prints the summary at the end of the run and after SIGTERM.
         Thread onExit = new Thread(
                 () -> {
@@ -141,7 +141,7 @@ public final class VerifiableProducer extends Tool {
         return new ProducerRecord<>(topic, null, time, key, (prefix == null ? "" : prefix + ".") + index, List.of());
     }
 
-    private void sendAll(Producer<String, String> producer, Throttle throttle) throws InterruptedException {
+    private void sendAll(Producer<String, String> producer, RateLimiter throttle) throws InterruptedException {
         long startMs = System.currentTimeMillis();
         for (long i = 0; (limit < 0 || i < limit) && unreachable == null; i++) {
             throttle.await(i);

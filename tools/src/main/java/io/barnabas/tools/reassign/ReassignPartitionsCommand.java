@@ -47,7 +47,7 @@ public final class ReassignPartitionsCommand extends AdminTool {
     public Integer call() throws IOException, ExecutionException, InterruptedException {
         options.check(given());
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
-            Reassignment reassignment = new Reassignment(admin, out, new FolderMoves(admin, out, System::nanoTime));
+            Reassignment reassignment = new Reassignment(admin, out, new ReplicaLogDirMoves(admin, out, System::nanoTime));
             if (options.generate) {
                 new AssignmentGenerator(admin, out, new Random()::nextInt)
                         .generate(content(options.topicsFile), options.brokers, !options.ignoreRacks);
@@ -85,7 +85,7 @@ public final class ReassignPartitionsCommand extends AdminTool {
             hint(missing.hint());
             return FAILURE;
         }
-        if (failure instanceof FolderMoves.FolderRefusedException refused) {
+        if (failure instanceof ReplicaLogDirMoves.FolderRefusedException refused) {
             printError(refused.getMessage(), refused.shown());
             out.println("Caused by: java.util.concurrent.ExecutionException: " + kafkaText(refused.getCause()));
             out.flush();

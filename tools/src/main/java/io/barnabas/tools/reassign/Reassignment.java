@@ -37,9 +37,9 @@ final class Reassignment {
     private final Admin admin;
     private final PrintStream out;
     private final Throttles throttles;
-    private final FolderMoves folderMoves;
+    private final ReplicaLogDirMoves folderMoves;
 
-    Reassignment(Admin admin, PrintStream out, FolderMoves folderMoves) {
+    Reassignment(Admin admin, PrintStream out, ReplicaLogDirMoves folderMoves) {
         this.admin = admin;
         this.out = out;
         this.throttles = new Throttles(admin, out);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * record or a topic id from the operator. The minimum age of a day is only a further margin: even with a wrong clock, no deletion removes a
  * record that a consumer could read.
  */
-final class Orphans implements Survey.Action {
+final class Orphans implements StoreSurvey.Action {
     private static final long MIN_AGE_MS = TimeUnit.DAYS.toMillis(1);
 
     private enum Kind {

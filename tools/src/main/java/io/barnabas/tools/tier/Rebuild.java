@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * <p>The store does not show whether a copy has ever finished. That does not matter: only a truncation changes the files of a rolled
  * segment during its copy, and then the leader's log no longer has the segment's last offset in its epoch.
  */
-final class Rebuild implements Survey.Action {
+final class Rebuild implements StoreSurvey.Action {
     private static final String INCOMPLETE = "left out: half written or half deleted";
     private static final String DUPLICATE = "left out: other segments have its records";
 

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * {@code --salvage}: copies the stored records that a topic has lost to a new topic, as a {@code read_committed} consumer would get them.
  * They cannot return to their offsets: the log may have issued those again, and the store lacks the records that had not been copied yet.
  */
-final class Salvage implements Survey.Action {
+final class Salvage implements StoreSurvey.Action {
     private static final int MAX_PENDING_BYTES = 8 * 1024 * 1024;
     private static final int HEAP_PER_RECORD = 200;
     private static final String GIVEN_UP = "left out: given up with the tier. To copy them, use --topic-id";

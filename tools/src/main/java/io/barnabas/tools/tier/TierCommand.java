@@ -136,9 +136,9 @@ public final class TierCommand extends AdminTool {
                 ClientCluster cluster = new ClientCluster(admin, settings, expected)) {
             out.println("Cluster " + described.clusterId() + " in " + location.location());
             checkRetention(admin, expected, report);
-            Survey.Action action = action(workers, report, cluster, target);
+            StoreSurvey.Action action = action(workers, report, cluster, target);
             try {
-                new Survey(cluster, report, id -> ids == null || ids.contains(id)).run(store, topics, action);
+                new StoreSurvey(cluster, report, id -> ids == null || ids.contains(id)).run(store, topics, action);
             } finally {
                 report.print();
             }
@@ -148,7 +148,7 @@ public final class TierCommand extends AdminTool {
         return report.hasProblems() ? PROBLEMS : SUCCESS;
     }
 
-    private Survey.Action action(StoreWorkers store, TierReport report, TierCluster cluster, TopicDescription target) {
+    private StoreSurvey.Action action(StoreWorkers store, TierReport report, TierCluster cluster, TopicDescription target) {
         long nowMs = System.currentTimeMillis();
         boolean isNamed = options.topicId != null;
         if (options.verify) {

@@ -15,7 +15,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The output of a {@link Survey}: the segments of each topic, added up by their state, and the first problems. */
+/** The output of a {@link StoreSurvey}: the segments of each topic, added up by their state, and the first problems. */
 final class TierReport extends Report {
     private static final int MAX_PROBLEMS = 50;
 

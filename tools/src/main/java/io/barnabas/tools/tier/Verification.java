@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** {@code --verify}: checks that the store has every finished segment, that those have every offset, and that no log has lost stored records. */
-final class Verification implements Survey.Action {
+final class Verification implements StoreSurvey.Action {
     private final StoreWorkers store;
     private final TierReport report;
     private final boolean checksums;

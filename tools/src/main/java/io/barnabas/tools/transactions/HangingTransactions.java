@@ -64,7 +64,7 @@ final class HangingTransactions {
                     .computeIfAbsent(open.producer().producerId(), id -> new ArrayList<>())
                     .add(open);
         }
-        Table table = new Table(
+        TabbedTable table = new TabbedTable(
                 "Topic",
                 "Partition",
                 "ProducerId",

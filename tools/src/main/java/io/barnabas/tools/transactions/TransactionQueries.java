@@ -35,7 +35,7 @@ final class TransactionQueries {
         ListTransactionsOptions options = new ListTransactionsOptions(Set.of(), Set.of(), durationMs);
         Map<Integer, List<TransactionListing>> listings =
                 Responses.of(admin.listTransactions(options), "Failed to list transactions");
-        Table table = new Table("TransactionalId", "Coordinator", "ProducerId", "TransactionState");
+        TabbedTable table = new TabbedTable("TransactionalId", "Coordinator", "ProducerId", "TransactionState");
         listings.forEach((broker, ofBroker) -> {
             for (TransactionListing each : ofBroker) {
                 table.add(each.transactionalId(), broker, each.producerId(), each.state());
@@ -53,7 +53,7 @@ final class TransactionQueries {
         found.topicPartitions().forEach(partition -> inApachesOrder.add(new Hashed(partition)));
         StringJoiner partitions = new StringJoiner(",");
         inApachesOrder.forEach(each -> partitions.add(each.partition().toString()));
-        Table table = new Table(
+        TabbedTable table = new TabbedTable(
                 "CoordinatorId",
                 "TransactionalId",
                 "ProducerId",
@@ -86,7 +86,7 @@ final class TransactionQueries {
                 answers.get(partition),
                 "Failed to describe producers for partition " + partition + " on "
                         + (ofBroker ? "broker " + broker : "leader"));
-        Table table = new Table(
+        TabbedTable table = new TabbedTable(
                 "ProducerId",
                 "ProducerEpoch",
                 "LatestCoordinatorEpoch",

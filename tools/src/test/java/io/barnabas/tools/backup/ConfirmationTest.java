@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The topic {@code t} waits with restored settings, and {@code newer} with lost ones. {@code free} does not wait. */
-class ConfirmationTest extends PlanFixture {
+class ConfirmationTest extends RestorePlanFixture {
 
     private static TestingServer server;
     private static int clusters;

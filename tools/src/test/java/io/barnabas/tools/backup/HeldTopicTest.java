@@ -15,7 +15,7 @@ import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.UnconfirmedZNode;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.tools.backup.Inventory.Segment;
-import io.barnabas.tools.backup.Plan.Finding;
+import io.barnabas.tools.backup.RestorePlan.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The plan of a restore says what the confirmation would delete, and which settings the disks contradict. */
-class HeldTopicTest extends PlanFixture {
+class HeldTopicTest extends RestorePlanFixture {
 
     /** Retention has seen all that is older. */
     private static final long CHECKED = NOW - 2 * CHECK_MS;

@@ -41,7 +41,7 @@ import io.barnabas.metadata.TopicHold;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.TopicConfigs;
 import io.barnabas.tools.TerseException;
-import io.barnabas.tools.backup.Plan.Finding;
+import io.barnabas.tools.backup.RestorePlan.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ReconciliationTest extends PlanFixture {
+class ReconciliationTest extends RestorePlanFixture {
 
     @Test
     void shouldPreferTheLogOfTheNewerEpochToALongerOne() {

@@ -16,14 +16,14 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint.Line;
-import io.barnabas.tools.backup.Plan.Finding;
+import io.barnabas.tools.backup.RestorePlan.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class TopicReconciliationTest extends PlanFixture {
+class TopicReconciliationTest extends RestorePlanFixture {
 
     private static final Inventory.End END = new Inventory.End(1, 0, 0, -1);
     private static final Map<String, String> ENCRYPTION = Map.of("barnabas.encryption", "true");

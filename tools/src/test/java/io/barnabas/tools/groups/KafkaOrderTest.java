@@ -43,7 +43,7 @@ class KafkaOrderTest {
     void shouldOrderATablePouredIntoAnEmptyOneByItsGreaterRoom() {
         assertEquals(
                 partitions("many", 9, 10, 11, 5, 6, 7, 8, 1, 2, 3, 4, 0),
-                KafkaOrder.ofPoured(List.of(), upTo("many", 12)));
+                KafkaOrder.afterPutAll(List.of(), upTo("many", 12)));
     }
 
     @Test
@@ -52,6 +52,6 @@ class KafkaOrderTest {
         expected.addAll(partitions("empty", 0));
         expected.addAll(partitions("many", 3));
         expected.addAll(partitions("empty", 1));
-        assertEquals(expected, KafkaOrder.ofPoured(partitions("many", 3, 1, 7), partitions("empty", 0, 1)));
+        assertEquals(expected, KafkaOrder.afterPutAll(partitions("many", 3, 1, 7), partitions("empty", 0, 1)));
     }
 }

@@ -26,7 +26,7 @@ class LoadSyntaxTest {
     @ParameterizedTest
     @CsvSource({"--timeout 7, 7", "--timeout x, 10000", "--timeout, 10000"})
     void shouldAcceptATimeoutWithoutANumber(String words, long expectedMs) {
-        ConsumerPerformance command = new ConsumerPerformance(ignored, ignored, Progress.none());
+        ConsumerPerformance command = new ConsumerPerformance(ignored, ignored, ProgressLine.none());
         command.options.timeoutMs = -1;
 
         command.run((words + " --messages 5").split(" "));

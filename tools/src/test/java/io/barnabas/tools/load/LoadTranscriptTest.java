@@ -22,7 +22,7 @@ class LoadTranscriptTest {
     void shouldPrintWhatApachesCommandPrints(Transcripts.Case expected) {
         Transcripts.check(expected, (out, err) -> switch (expected.tool()) {
             case "kafka-producer-perf-test" -> new ProducerPerformance(out, err);
-            case "kafka-consumer-perf-test" -> new ConsumerPerformance(out, err, Progress.none());
+            case "kafka-consumer-perf-test" -> new ConsumerPerformance(out, err, ProgressLine.none());
             case "kafka-verifiable-consumer" -> new VerifiableConsumer(out, err);
             case "kafka-verifiable-producer" -> new VerifiableProducer(out, err);
             default -> new EndToEndLatency(out, err);

@@ -107,13 +107,13 @@ abstract class TierFixture {
     }
 
     /** Returns the records that the action has appended, each as the offsets of its segment and its state. */
-    List<String> run(BiFunction<StoreWorkers, TierReport, Survey.Action> create) throws Exception {
+    List<String> run(BiFunction<StoreWorkers, TierReport, StoreSurvey.Action> create) throws Exception {
         int before = cluster.records.size();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         TierReport report = new TierReport(new PrintStream(out, true, UTF_8), false, false);
         try (StoreWorkers workers = new StoreWorkers(store)) {
-            Survey.Action action = create.apply(workers, report);
-            new Survey(cluster, report, id -> true)
+            StoreSurvey.Action action = create.apply(workers, report);
+            new StoreSurvey(cluster, report, id -> true)
                     .run(store, cluster.topic(FakeCluster.TOPIC_ID).stream().toList(), action);
             report.print();
             output = (out.toString(UTF_8) + action.summary()).replaceAll(" +", " ");

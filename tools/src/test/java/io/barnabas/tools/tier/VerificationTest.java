@@ -123,7 +123,7 @@ class VerificationTest extends TierFixture {
     void shouldAcceptASegmentThatExpiresDuringTheCheck() throws Exception {
         RemoteSegment segment = finish(copy(0, 9));
 
-        run((workers, report) -> new Survey.Action() {
+        run((workers, report) -> new StoreSurvey.Action() {
             private final Verification verification = new Verification(workers, report, true);
 
             @Override

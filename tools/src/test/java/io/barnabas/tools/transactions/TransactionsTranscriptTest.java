@@ -25,7 +25,7 @@ class TransactionsTranscriptTest {
 
     @Test
     void shouldMakeEachColumnAsWideAsItsWidestCell() {
-        Table table = new Table("Id", "State");
+        TabbedTable table = new TabbedTable("Id", "State");
         table.add("tx-1", "Ongoing");
         table.add(7, "x");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

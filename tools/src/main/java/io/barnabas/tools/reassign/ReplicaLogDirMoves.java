@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /** Moves of replicas from one folder of their broker to another (KIP-113). */
-final class FolderMoves {
+final class ReplicaLogDirMoves {
     private static final Comparator<TopicPartitionReplica> ORDER = Comparator.comparingInt(
                     TopicPartitionReplica::brokerId)
             .thenComparing(TopicPartitionReplica::topic)
@@ -32,7 +32,7 @@ final class FolderMoves {
     private final PrintStream out;
     private final LongSupplier nanoTime;
 
-    FolderMoves(Admin admin, PrintStream out, LongSupplier nanoTime) {
+    ReplicaLogDirMoves(Admin admin, PrintStream out, LongSupplier nanoTime) {
         this.admin = admin;
         this.out = out;
         this.nanoTime = nanoTime;

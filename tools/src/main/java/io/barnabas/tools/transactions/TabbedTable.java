@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Prints rows under headers. Each cell is padded to the widest one of its column and followed by a tab. */
-final class Table {
+final class TabbedTable {
     private final List<String[]> rows = new ArrayList<>();
 
-    Table(String... headers) {
+    TabbedTable(String... headers) {
         rows.add(headers);
     }
 

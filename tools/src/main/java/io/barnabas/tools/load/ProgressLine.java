@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Shows the progress of a long run on one line of a terminal. */
-final class Progress {
+final class ProgressLine {
     private static final long EVERY_MS = 500;
     private static final Path STDERR = Path.of("/proc/self/fd/2");
 
@@ -16,21 +16,21 @@ final class Progress {
 
     private long shownMs;
 
-    private Progress(PrintStream terminal) {
+    private ProgressLine(PrintStream terminal) {
         this.line = terminal == null ? null : new TerminalLine(terminal);
     }
 
     /** Shows nothing unless standard error is a terminal. */
-    static Progress onTerminal(PrintStream err) {
-        return new Progress(isTerminal() ? err : null);
+    static ProgressLine onTerminal(PrintStream err) {
+        return new ProgressLine(isTerminal() ? err : null);
     }
 
-    static Progress on(PrintStream terminal) {
-        return new Progress(terminal);
+    static ProgressLine on(PrintStream terminal) {
+        return new ProgressLine(terminal);
     }
 
-    static Progress none() {
-        return new Progress(null);
+    static ProgressLine none() {
+        return new ProgressLine(null);
     }
 
     private static boolean isTerminal() {

@@ -28,7 +28,7 @@ import java.util.concurrent.ExecutionException;
  * @param brokers those that are registered or have a replica, by their ids
  * @param replicas those that are assigned or that a broker has, by partition and broker
  */
-record Survey(List<Broker> brokers, List<Replica> replicas) {
+record EncryptionSurvey(List<Broker> brokers, List<Replica> replicas) {
     private static final CallOptions POLL = new CallOptions(10_000);
 
     enum Kind {
@@ -58,7 +58,7 @@ record Survey(List<Broker> brokers, List<Replica> replicas) {
     }
 
     /** @param topics empty for all */
-    static Survey take(Admin admin, Set<String> topics) throws ExecutionException, InterruptedException {
+    static EncryptionSurvey take(Admin admin, Set<String> topics) throws ExecutionException, InterruptedException {
         Map<Integer, CompletableFuture<DescribeEncryptionResponseData>> asked = new HashMap<>();
         for (Node node : admin.describeCluster().get().nodes()) {
             asked.put(
@@ -89,7 +89,7 @@ record Survey(List<Broker> brokers, List<Replica> replicas) {
                 }
             }
         }
-        return new Survey(List.copyOf(brokers.values()), List.copyOf(replicas));
+        return new EncryptionSurvey(List.copyOf(brokers.values()), List.copyOf(replicas));
     }
 
     private static Broker broker(int id, CompletableFuture<DescribeEncryptionResponseData> response)

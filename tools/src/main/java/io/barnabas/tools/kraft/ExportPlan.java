@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * The report of one step of the export: its changes, losses and refusals. Findings with the same sentence are printed together. It must not
  * contain secrets.
  */
-final class Plan extends Report {
+final class ExportPlan extends Report {
 
     /** The start of the advice for a problem that only a running cluster can repair. */
     private final String toStart;
@@ -31,7 +31,7 @@ final class Plan extends Report {
     private record Finding(String sentence, String cure) {}
 
     /** @param isMarked whether the znodes are marked, so that no broker starts */
-    Plan(PrintStream out, boolean verbose, boolean isMarked) {
+    ExportPlan(PrintStream out, boolean verbose, boolean isMarked) {
         super(out);
         this.verbose = verbose;
         this.toStart = isMarked ? "Undo the export, start the brokers, and " : "Start the brokers, and ";

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  * written, so a listed object that the metadata lacks is not from a running copy. The heap holds the listing, and one partition of the
  * metadata at a time.
  */
-final class Survey {
+final class StoreSurvey {
     /** The work of the command for one partition. */
     interface Action {
         void apply(SurveyedPartition partition) throws IOException, InterruptedException;
@@ -50,7 +50,7 @@ final class Survey {
     private final Predicate<Uuid> selected;
     private final Map<Key, TreeMap<ObjectKey, StoredSegment>> listing = new HashMap<>();
 
-    Survey(TierCluster cluster, TierReport report, Predicate<Uuid> selected) {
+    StoreSurvey(TierCluster cluster, TierReport report, Predicate<Uuid> selected) {
         this.cluster = cluster;
         this.report = report;
         this.selected = selected;

@@ -4,7 +4,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** A rate limiter for a loop. Iteration (turn) {@code n} is due {@code n / rate} after the start. */
-final class Throttle {
+final class RateLimiter {
     private static final double NANOS = 1e9;
 
     private final double perSecond;
@@ -15,7 +15,7 @@ final class Throttle {
      * @param perSecond turns per second; 0 for none ever, negative for no limit
      * @param startNs when turn 0 is due, by {@link System#nanoTime}
      */
-    Throttle(double perSecond, long startNs) {
+    RateLimiter(double perSecond, long startNs) {
         this.perSecond = perSecond;
         this.startNs = startNs;
     }

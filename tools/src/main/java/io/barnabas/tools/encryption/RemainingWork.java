@@ -8,9 +8,9 @@ import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplic
 import io.barnabas.common.message.DescribeEncryptionResponseData.StrayKey;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.tools.Report;
-import io.barnabas.tools.encryption.Survey.Broker;
-import io.barnabas.tools.encryption.Survey.Kind;
-import io.barnabas.tools.encryption.Survey.Replica;
+import io.barnabas.tools.encryption.EncryptionSurvey.Broker;
+import io.barnabas.tools.encryption.EncryptionSurvey.Kind;
+import io.barnabas.tools.encryption.EncryptionSurvey.Replica;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The work that remains until the brokers' encryption has reached a goal, and how long to wait for it. */
-final class Remaining {
+final class RemainingWork {
     /** The number of polls to wait for a reported problem to end. A broker retries every few seconds, so a problem may be out of date. */
     private static final int PROBLEM_PATIENCE = 10;
 
@@ -42,8 +42,8 @@ final class Remaining {
     private long workingBytes;
 
     /** Returns only the problems that need an operator. */
-    static Remaining problems(Survey survey, Predicate<String> encrypted) {
-        Remaining remaining = new Remaining();
+    static RemainingWork problems(EncryptionSurvey survey, Predicate<String> encrypted) {
+        RemainingWork remaining = new RemainingWork();
         boolean differ = survey.brokers(Kind.BARNABAS).stream()
                         .map(broker -> broker.response().masterKey())
                         .filter(key -> !key.isEmpty())
@@ -73,8 +73,8 @@ final class Remaining {
     }
 
     /** The goal is that no broker needs another master key than these. */
-    static Remaining ofBackup(Survey survey, Set<String> names) {
-        Remaining remaining = new Remaining();
+    static RemainingWork ofBackup(EncryptionSurvey survey, Set<String> names) {
+        RemainingWork remaining = new RemainingWork();
         remaining.addUnreachable(survey);
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
             Stream.of(
@@ -94,8 +94,8 @@ final class Remaining {
      * @param wanted by topic, the setting that all brokers must have learned; null if it is unknown
      * @param byDefault likewise for the default
      */
-    static Remaining ofSettings(Survey survey, Function<String, Boolean> wanted, Boolean byDefault) {
-        Remaining remaining = new Remaining();
+    static RemainingWork ofSettings(EncryptionSurvey survey, Function<String, Boolean> wanted, Boolean byDefault) {
+        RemainingWork remaining = new RemainingWork();
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
             if (byDefault != null && broker.response().encryptsByDefault() != byDefault) {
                 remaining.add(broker, null, " still has the old default.", DELAY_PATIENCE);
@@ -115,8 +115,8 @@ final class Remaining {
     }
 
     /** The goal is that Apache Kafka can open all log directories. */
-    static Remaining ofAnyKey(Survey survey) {
-        Remaining remaining = ofSettings(survey, topic -> false, false);
+    static RemainingWork ofAnyKey(EncryptionSurvey survey) {
+        RemainingWork remaining = ofSettings(survey, topic -> false, false);
         remaining.addUnreachable(survey);
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
             if (broker.response().marked()) {
@@ -139,9 +139,9 @@ final class Remaining {
      * @param failures by broker, why it has none
      * @param added the master key that this command has created, or null
      */
-    static Remaining ofOldKeys(
-            Survey survey, Map<Integer, String> newest, Map<Integer, String> failures, String added) {
-        Remaining remaining = new Remaining();
+    static RemainingWork ofOldKeys(
+            EncryptionSurvey survey, Map<Integer, String> newest, Map<Integer, String> failures, String added) {
+        RemainingWork remaining = new RemainingWork();
         remaining.addUnreachable(survey);
         for (Broker broker : survey.brokers(Kind.BARNABAS)) {
             String key = newest.get(broker.id());
@@ -221,7 +221,7 @@ final class Remaining {
     }
 
     /** Reports all unreachable brokers, including those without a replica that this client may see. */
-    private void addUnreachable(Survey survey) {
+    private void addUnreachable(EncryptionSurvey survey) {
         survey.brokers(Kind.UNREACHABLE).forEach(broker -> add(broker, null, " does not answer.", DELAY_PATIENCE));
     }
 

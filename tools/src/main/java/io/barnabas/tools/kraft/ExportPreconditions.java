@@ -18,12 +18,12 @@ import java.util.stream.Stream;
  * Checks the preconditions of an export: no running broker, no work in progress that KRaft would not finish, and replicas that it can
  * trust.
  */
-final class Obstacles {
+final class ExportPreconditions {
 
-    private Obstacles() {}
+    private ExportPreconditions() {}
 
     /** Adds the reasons why the cluster does not count as stopped. */
-    static void addIfRunning(Plan plan, ExportFence fence) {
+    static void addIfRunning(ExportPlan plan, ExportFence fence) {
         for (int broker : fence.registeredBrokers()) {
             plan.refuse(
                     "Brokers are registered in ZooKeeper",
@@ -55,7 +55,7 @@ final class Obstacles {
                 : isr;
     }
 
-    static void addOfTopic(Plan plan, Topic topic, Set<Integer> lost) {
+    static void addOfTopic(ExportPlan plan, Topic topic, Set<Integer> lost) {
         if (topic.id().isEmpty()) {
             plan.refuseUntilRun(
                     "Topics have no id",
@@ -85,11 +85,11 @@ final class Obstacles {
         }
     }
 
-    private static void addReassignment(Plan plan, TopicPartition partition) {
+    private static void addReassignment(ExportPlan plan, TopicPartition partition) {
         plan.refuseUntilRun("Partitions are being reassigned", partition, "let the reassignments end, or cancel them.");
     }
 
-    static void addOfCluster(Plan plan, StoppedCluster cluster) {
+    static void addOfCluster(ExportPlan plan, StoppedCluster cluster) {
         cluster.migrationController()
                 .ifPresent(id -> plan.refuse(
                         "An online migration has given the metadata to a KRaft controller",
@@ -107,7 +107,7 @@ final class Obstacles {
         cluster.erasures().forEach(erasure -> addErasure(plan, erasure));
     }
 
-    private static void addOfBalancer(Plan plan, BalancerState balancer) {
+    private static void addOfBalancer(ExportPlan plan, BalancerState balancer) {
         String cure = "let the balancer finish, or cancel its moves with kafka-balance.sh.";
         balancer.moves().forEach(move -> plan.refuseUntilRun("The balancer has moves", move.partition(), cure));
         Stream.concat(
@@ -120,7 +120,7 @@ final class Obstacles {
                 .forEach(id -> plan.lose("Demoted brokers lead again, and reordered replicas keep their order", id));
     }
 
-    private static void addErasure(Plan plan, StoppedCluster.Receipts receipts) {
+    private static void addErasure(ExportPlan plan, StoppedCluster.Receipts receipts) {
         Erasure erasure = receipts.erasure();
         if (erasure.state() == Erasure.State.OPEN) {
             plan.refuseUntilRun(

@@ -7,9 +7,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-class ProgressTest {
+class ProgressLineTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final Progress progress = Progress.on(new PrintStream(out, true, StandardCharsets.UTF_8));
+    private final ProgressLine progress = ProgressLine.on(new PrintStream(out, true, StandardCharsets.UTF_8));
 
     @Test
     void shouldWriteOneLineOverAndOverAndTakeItAwayAtTheEnd() {
@@ -25,7 +25,7 @@ class ProgressTest {
 
     @Test
     void shouldWriteNothingWhenNobodyWatches() {
-        Progress none = Progress.none();
+        ProgressLine none = ProgressLine.none();
         none.show(1000, 5, 10);
         none.end();
         assertEquals("", out.toString(StandardCharsets.UTF_8));

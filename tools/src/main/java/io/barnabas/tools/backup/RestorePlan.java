@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The znodes that a restore or a rebuild writes, and the findings that the operator reads before. */
-final class Plan {
+final class RestorePlan {
 
     /** A kind of finding, in the order of the output. */
     enum Finding {
@@ -44,7 +44,7 @@ final class Plan {
     private final Map<Finding, List<String>> findings = new EnumMap<>(Finding.class);
 
     /** Creates a plan that writes the znodes of the backup unchanged. */
-    Plan(Backup backup) {
+    RestorePlan(Backup backup) {
         this.znodes = new TreeMap<>(backup.znodes());
     }
 

@@ -25,7 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The base of tests that make a plan from a backup and inventories. Without saved znodes it is a rebuild. */
-abstract class PlanFixture {
+abstract class RestorePlanFixture {
 
     static final long NOW = 1_800_000_000_000L;
     static final Uuid OTHER_ID = new Uuid(2, 2);
@@ -34,7 +34,7 @@ abstract class PlanFixture {
     final SortedMap<String, Znode> saved = new TreeMap<>();
     final List<Inventory> inventories = new ArrayList<>();
     final Set<Integer> lost = new HashSet<>();
-    Plan plan;
+    RestorePlan plan;
 
     void assertRefused(String text) {
         String message = assertThrows(TerseException.class, this::plan).getMessage();
