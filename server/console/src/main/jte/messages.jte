@@ -18,7 +18,7 @@
     @endif
   </div>
   @template.messagestatus(page = page, progress = page.progress())
-  @if(!page.rows().isEmpty() || page.goesOn())
+  @if(!page.rows().isEmpty() || page.hasMoreSteps())
     <table class="messages">
       <thead><tr><th>Time (UTC)</th><th class="number">Partition</th><th class="number">Offset</th><th>Key</th><th>Value</th></tr></thead>
       <tbody id="rows">

@@ -18,7 +18,7 @@
         <p id="step" hx-get="${page.live().next()}" hx-trigger="every 1s, resume" hx-sync="this:drop" hx-select="#rows > tr" hx-target="#rows"
           hx-swap="afterbegin" hx-select-oob="#status"><mark class="good running">Live</mark><mark class="halted">Stopped</mark>
           <span class="running">New messages appear at the top.</span></p>
-      @elseif(page.goesOn())
+      @elseif(page.hasMoreSteps())
         <%-- The timer repeats a step that has failed. --%>
         <p id="step" class="search" hx-get="${progress.step()}" hx-trigger="load delay:200ms, every 2s, resume" hx-sync="this:drop" hx-select="#rows > tr"
           hx-target="#rows" hx-swap="beforeend" hx-select-oob="#status,#more">
@@ -49,7 +49,7 @@
       @endif
     </div>
   </div>
-  @if(page.goesOn())
+  @if(page.hasMoreSteps())
     <button id="stop" type="button" class="plain">Stop</button>
   @endif
 </div>

@@ -52,7 +52,7 @@ final class AclChanges {
     }
 
     /** The presets give the permissions of {@code kafka-acls.sh --producer} and {@code --consumer}. */
-    Plan planCreation(Request request, User user) {
+    ActionPlan planCreation(Request request, User user) {
         Checks.clusterPermission(user, ApiKeys.CREATE_ACLS, AclOperation.ALTER);
         String name = required(request, "principal");
         String principal = WITH_TYPE.matcher(name).matches() ? name : KafkaPrincipal.USER_TYPE + ":" + name;
@@ -136,7 +136,7 @@ final class AclChanges {
         return found.get(0).getHostAddress();
     }
 
-    private Plan creation(String title, List<AclBinding> wanted, User user) {
+    private ActionPlan creation(String title, List<AclBinding> wanted, User user) {
         List<AclBinding> present = present();
         List<AclBinding> added =
                 wanted.stream().filter(acl -> !present.contains(acl)).toList();
@@ -146,7 +146,7 @@ final class AclChanges {
         return plan(ApiKeys.CREATE_ACLS, title, present, added, user);
     }
 
-    Plan planDeletion(Request request, User user) {
+    ActionPlan planDeletion(Request request, User user) {
         Checks.clusterPermission(user, ApiKeys.DELETE_ACLS, AclOperation.ALTER);
         AclBinding acl = new AclBinding(
                 new ResourcePattern(
@@ -165,7 +165,7 @@ final class AclChanges {
         return plan(ApiKeys.DELETE_ACLS, "Delete the ACL: " + describe(acl), present, List.of(acl), user);
     }
 
-    private Plan plan(ApiKeys api, String title, List<AclBinding> present, List<AclBinding> changed, User user) {
+    private ActionPlan plan(ApiKeys api, String title, List<AclBinding> present, List<AclBinding> changed, User user) {
         BrokerIdentity known = identity.get();
         String warning = check(api, known, present, changed, user);
         AclBinding first = changed.get(0);
@@ -182,7 +182,7 @@ final class AclChanges {
         if (authorizer.authorizer().mayBlock()) {
             notes.add("The checks against lockouts assume Kafka's rules. This broker's authorizer can have others.");
         }
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(api, first.pattern().resourceType(), first.pattern().name()),
                 title,
                 warning,

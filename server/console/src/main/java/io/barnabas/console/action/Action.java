@@ -11,5 +11,5 @@ interface Action {
      *
      * @throws ActionException if the user may not do it, or it is not possible
      */
-    Plan plan(Request request, User user);
+    ActionPlan plan(Request request, User user);
 }

@@ -127,7 +127,7 @@ public final class ActionPages {
     /** The page that shows what an action would change. */
     Page preview(Action action) {
         return (request, user) -> {
-            Plan plan;
+            ActionPlan plan;
             try {
                 plan = action.plan(request, user);
             } catch (ActionException e) {
@@ -150,13 +150,13 @@ public final class ActionPages {
     }
 
     /** Keeps a plan whose preview has a page of its own, and returns the token that confirms it. */
-    String offer(Plan plan, User user) {
+    String offer(ActionPlan plan, User user) {
         return pending.add(plan, user.principal());
     }
 
     /** Makes the change that the user has confirmed, and shows the result. */
     public Response confirm(Request request, User user) {
-        Plan plan = pending.take(request.parameter("token"), user.principal());
+        ActionPlan plan = pending.take(request.parameter("token"), user.principal());
         if (plan == null) {
             return impossible(
                     "This change was made already, or it was not confirmed within ten minutes. Start again to see what would"

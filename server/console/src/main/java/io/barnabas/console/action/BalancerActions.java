@@ -33,7 +33,7 @@ final class BalancerActions {
         this.balancer = balancer;
     }
 
-    Plan planExecution(Request request, User user) {
+    ActionPlan planExecution(Request request, User user) {
         AlterBalancerRequestData change = new AlterBalancerRequestData().setExecute(true);
         DescribeBalancerResponseData plan = dryRun(change, user);
         if (plan.plannedMoves() == 0) {
@@ -42,7 +42,7 @@ final class BalancerActions {
         return plan("Start balancing the cluster", null, List.of(), change, plan, user);
     }
 
-    Plan planDrain(Request request, User user) {
+    ActionPlan planDrain(Request request, User user) {
         int broker = broker(request);
         AlterBalancerRequestData change = new AlterBalancerRequestData().setDrain(broker);
         DescribeBalancerResponseData plan = dryRun(change, user);
@@ -66,7 +66,7 @@ final class BalancerActions {
         return plan("Start draining broker " + broker, warning, notes, change, plan, user);
     }
 
-    Plan planUndrain(Request request, User user) {
+    ActionPlan planUndrain(Request request, User user) {
         int broker = broker(request);
         AlterBalancerRequestData change = new AlterBalancerRequestData().setUndrain(broker);
         DescribeBalancerResponseData plan = dryRun(change, user);
@@ -78,7 +78,7 @@ final class BalancerActions {
         return plan("Undrain broker " + broker, null, notes, change, plan, user);
     }
 
-    Plan planDemotion(Request request, User user) {
+    ActionPlan planDemotion(Request request, User user) {
         int broker = broker(request);
         AlterBalancerRequestData change = new AlterBalancerRequestData().setDemote(broker);
         DescribeBalancerResponseData plan = dryRun(change, user);
@@ -96,7 +96,7 @@ final class BalancerActions {
         return planHandover("Demote broker " + broker, warning, notes, change, handover, user);
     }
 
-    Plan planUndemotion(Request request, User user) {
+    ActionPlan planUndemotion(Request request, User user) {
         int broker = broker(request);
         AlterBalancerRequestData change = new AlterBalancerRequestData().setUndemote(broker);
         DescribeBalancerResponseData plan = dryRun(change, user);
@@ -124,7 +124,7 @@ final class BalancerActions {
      * Plans a handover of leaderships. It copies nothing and can be undone at once, so it stays valid if the cluster changes after the
      * preview.
      */
-    private Plan planHandover(
+    private ActionPlan planHandover(
             String title,
             String warning,
             List<String> notes,
@@ -137,13 +137,13 @@ final class BalancerActions {
                 .toList();
         List<String> columns = List.of("Partition", "Why its leader stays");
         Subject subject = Subject.ofCluster(ApiKeys.ALTER_BALANCER);
-        return new Plan(subject, title, warning, notes, columns, rows, Section.BALANCE.path(), confirming -> {
+        return new ActionPlan(subject, title, warning, notes, columns, rows, Section.BALANCE.path(), confirming -> {
             requirePermission(confirming);
             return alter(change);
         });
     }
 
-    Plan planResumption(Request request, User user) {
+    ActionPlan planResumption(Request request, User user) {
         AlterBalancerRequestData change = new AlterBalancerRequestData().setResume(true);
         DescribeBalancerResponseData plan = dryRun(change, user);
         if (!plan.paused()) {
@@ -153,7 +153,7 @@ final class BalancerActions {
     }
 
     /** Plans a pause. It may be urgent, so it needs no dry run, and stays valid if the cluster changes after the preview. */
-    Plan planPause(Request request, User user) {
+    ActionPlan planPause(Request request, User user) {
         requirePermission(user);
         DescribeBalancerResponseData status = checked(balancer.status());
         if (status.paused()) {
@@ -174,7 +174,7 @@ final class BalancerActions {
                         : "It still finishes " + Format.count(status.running().size(), "running move") + ", with "
                                 + Format.bytes(bytes) + " left to copy.");
         List<List<String>> rows = rows(status.running(), status.running().size(), notes, user);
-        return new Plan(
+        return new ActionPlan(
                 Subject.ofCluster(ApiKeys.ALTER_BALANCER),
                 "Pause the balancer",
                 notes,
@@ -192,7 +192,7 @@ final class BalancerActions {
         return checked(balancer.dryRun(change, Slice.ROWS));
     }
 
-    private Plan plan(
+    private ActionPlan plan(
             String title,
             String warning,
             List<String> introduction,
@@ -212,7 +212,7 @@ final class BalancerActions {
         }
         List<List<String>> rows = rows(plan.planned(), plan.plannedMoves(), notes, user);
         List<Object> seen = premises(plan);
-        return new Plan(
+        return new ActionPlan(
                 Subject.ofCluster(ApiKeys.ALTER_BALANCER),
                 title,
                 warning,

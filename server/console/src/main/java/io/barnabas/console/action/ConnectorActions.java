@@ -19,22 +19,22 @@ final class ConnectorActions {
         this.connect = connect;
     }
 
-    Plan planPause(Request request, User user) {
+    ActionPlan planPause(Request request, User user) {
         String effect =
                 "Its tasks copy nothing until you resume it. Data that expire in the meantime are never copied.";
         return plan(request, user, "Pause", effect, "PUT", "/pause");
     }
 
-    Plan planResumption(Request request, User user) {
+    ActionPlan planResumption(Request request, User user) {
         return plan(request, user, "Resume", "Its tasks continue where they have stopped.", "PUT", "/resume");
     }
 
-    Plan planRestart(Request request, User user) {
+    ActionPlan planRestart(Request request, User user) {
         String effect = "The connector and all its tasks stop, and continue at their last committed offsets.";
         return plan(request, user, "Restart", effect, "POST", "/restart?includeTasks=true");
     }
 
-    private Plan plan(Request request, User user, String verb, String effect, String method, String command) {
+    private ActionPlan plan(Request request, User user, String verb, String effect, String method, String command) {
         requirePermission(user);
         if (connect == null) {
             throw new ActionException("This broker does not know Kafka Connect. Set barnabas.connect.url.");
@@ -47,7 +47,7 @@ final class ConnectorActions {
         } catch (IOException e) {
             throw new ActionException(e.getMessage());
         }
-        return new Plan(
+        return new ActionPlan(
                 new Subject(verb + "Connector", "Connector", name),
                 verb + " connector " + name,
                 List.of(effect),

@@ -29,7 +29,7 @@ final class GroupDeletion implements Action {
     }
 
     @Override
-    public Plan plan(Request request, User user) {
+    public ActionPlan plan(Request request, User user) {
         String group = request.parameter("group");
         requirePermission(user, group);
         GroupDescription described = groups.describe(List.of(group)).get(group);
@@ -47,7 +47,7 @@ final class GroupDeletion implements Action {
         String warning = "This deletes its " + (offsets == null ? "offsets" : Format.count(offsets.size(), "offset"))
                 + " for good. If its consumers start again, they skip messages or read them again, as "
                 + (described.isShareGroup() ? "share." : "") + "auto.offset.reset says.";
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(ApiKeys.DELETE_GROUPS, ResourceType.GROUP, group),
                 "Delete group " + group,
                 hasNone ? null : warning,

@@ -43,7 +43,7 @@ final class LeaderElection implements Action {
     }
 
     @Override
-    public Plan plan(Request request, User user) {
+    public ActionPlan plan(Request request, User user) {
         requirePermission(user);
         MetadataImage image = metadata.get();
         Map<TopicPartition, PartitionImage> possible = new TreeMap<>();
@@ -70,7 +70,7 @@ final class LeaderElection implements Action {
                             : "No leadership can move now. Wait until these brokers run and have all messages: "
                                     + waiting + ".");
         }
-        return new Plan(
+        return new ActionPlan(
                 Subject.ofCluster(ApiKeys.ELECT_LEADERS),
                 "Elect the preferred leaders of " + Format.count(possible.size(), "partition"),
                 behind.isEmpty()

@@ -73,7 +73,7 @@ final class MessageSending {
         this.time = time;
     }
 
-    Plan planNew(Request request, User user) {
+    ActionPlan planNew(Request request, User user) {
         TopicImage topic =
                 Checks.topic(metadata.get(), user, ApiKeys.PRODUCE, AclOperation.WRITE, request.parameter("topic"));
         List<Header> headers = new ArrayList<>(request.parameter("headers")
@@ -139,7 +139,7 @@ final class MessageSending {
     }
 
     /** Plans to send a copy of a stored message. The plan does not keep the message, because it can have megabytes. */
-    Plan planCopy(Request request, User user) {
+    ActionPlan planCopy(Request request, User user) {
         String from = request.parameter("topic");
         TopicImage topic = Checks.topic(
                 metadata.get(),
@@ -211,7 +211,7 @@ final class MessageSending {
      * @param encoded null for the parts without a schema
      * @param confirmed returns the content when a user has confirmed it
      */
-    private Plan plan(
+    private ActionPlan plan(
             String what,
             List<String> notes,
             TopicImage topic,
@@ -227,7 +227,7 @@ final class MessageSending {
         } else if (!isCompacted && shown.value == null) {
             notes.add("This is a tombstone. It deletes nothing, because the topic is not compacted.");
         }
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(ApiKeys.PRODUCE, ResourceType.TOPIC, topic.name()),
                 what + " to partition " + partition + " of topic " + topic.name(),
                 isCompacted && shown.value == null

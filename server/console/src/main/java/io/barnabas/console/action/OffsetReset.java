@@ -70,7 +70,7 @@ final class OffsetReset implements Action {
     }
 
     @Override
-    public Plan plan(Request request, User user) {
+    public ActionPlan plan(Request request, User user) {
         String group = request.parameter("group");
         require(user, ResourceType.GROUP, group);
         requireNoMembers(group, user);
@@ -101,7 +101,7 @@ final class OffsetReset implements Action {
             notes.add("Not all leaders answer. So this leaves out "
                     + Format.count(committed.size() - targets.size(), "partition") + ".");
         }
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(ApiKeys.OFFSET_COMMIT, ResourceType.GROUP, group),
                 "Reset " + Format.count(changes.size(), "offset") + " of group " + group,
                 notes,

@@ -19,14 +19,14 @@ final class PendingPlans {
     private final Time time;
     private final Map<String, Pending> byToken = new LinkedHashMap<>();
 
-    private record Pending(Plan plan, KafkaPrincipal principal, long sinceMs) {}
+    private record Pending(ActionPlan plan, KafkaPrincipal principal, long sinceMs) {}
 
     PendingPlans(Time time) {
         this.time = time;
     }
 
     /** Keeps a plan and returns its token. */
-    synchronized String add(Plan plan, KafkaPrincipal principal) {
+    synchronized String add(ActionPlan plan, KafkaPrincipal principal) {
         removeOld();
         if (byToken.size() == MAX_PLANS) {
             byToken.remove(byToken.keySet().iterator().next());
@@ -37,7 +37,7 @@ final class PendingPlans {
     }
 
     /** Removes a plan and returns it. Returns null if this user has none under the token, or it is too old. */
-    synchronized Plan take(String token, KafkaPrincipal principal) {
+    synchronized ActionPlan take(String token, KafkaPrincipal principal) {
         removeOld();
         Pending pending = byToken.get(token);
         if (pending == null || !pending.principal().equals(principal)) {

@@ -62,7 +62,7 @@ final class QuotaChanges {
         this.identity = identity;
     }
 
-    Plan planLimit(Request request, User user) {
+    ActionPlan planLimit(Request request, User user) {
         Checks.clusterPermission(user, API, AclOperation.ALTER_CONFIGS);
         Matcher amount = AMOUNT.matcher(request.parameter("limit").strip());
         double limit = amount.matches()
@@ -77,7 +77,7 @@ final class QuotaChanges {
         return plan("Set " + quota.key() + " of " + quota.clients() + " to " + quota.limitText(), quota, false, user);
     }
 
-    Plan planDeletion(Request request, User user) {
+    ActionPlan planDeletion(Request request, User user) {
         Checks.clusterPermission(user, API, AclOperation.ALTER_CONFIGS);
         Quota quota = new Quota(entity(request, null), request.parameter("key"), 0);
         return plan("Delete " + quota.key() + " of " + quota.clients(), quota, true, user);
@@ -109,7 +109,7 @@ final class QuotaChanges {
         return new QuotaEntity(parts);
     }
 
-    private Plan plan(String title, Quota quota, boolean isDeletion, User user) {
+    private ActionPlan plan(String title, Quota quota, boolean isDeletion, User user) {
         Map<QuotaEntity, Quota> present = present(quota.key());
         Quota old = present.get(quota.entity());
         boolean maySee = user.maySee(AclOperation.DESCRIBE_CONFIGS, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
@@ -118,7 +118,7 @@ final class QuotaChanges {
         }
         String warning = check(present, quota, isDeletion, user);
         alter(quota, isDeletion, true);
-        return new Plan(
+        return new ActionPlan(
                 new Subject(API.name, "Quota", resource(quota.entity())),
                 title,
                 warning,

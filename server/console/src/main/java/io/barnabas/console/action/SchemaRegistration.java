@@ -97,7 +97,7 @@ public final class SchemaRegistration implements Page {
             String verdict = "The subject has this schema already, as version " + known + ".";
             return new Check(subject, schema, latest, verdict, List.of(), null);
         }
-        Plan plan = new Plan(
+        ActionPlan plan = new ActionPlan(
                 new Subject("RegisterSchema", "Subject", subject),
                 title(subject),
                 List.of(),

@@ -65,7 +65,7 @@ final class TopicAlteration {
     }
 
     /** An empty value removes the topic's own value. */
-    Plan planSetting(Request request, User user) {
+    ActionPlan planSetting(Request request, User user) {
         ApiKeys api = ApiKeys.INCREMENTAL_ALTER_CONFIGS;
         TopicImage topic =
                 Checks.topic(metadata.get(), user, api, AclOperation.ALTER_CONFIGS, request.parameter("topic"));
@@ -88,7 +88,7 @@ final class TopicAlteration {
         after.put(name, value.isEmpty() ? byDefault : value);
         SettingEffect effect = SettingEffect.of(name, before, after, () -> stored.apply(topic), time.milliseconds());
         String wanted = SettingText.of(name, after.get(name));
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Set " + name + " of topic " + topic.name() + " to " + (value.isEmpty() ? "the default, " : "")
                         + Format.cut(wanted, MAX_VALUE_IN_TITLE),
@@ -135,13 +135,13 @@ final class TopicAlteration {
         Checks.noError(result.errorCode(), result.errorMessage());
     }
 
-    Plan planPartitions(Request request, User user) {
+    ActionPlan planPartitions(Request request, User user) {
         ApiKeys api = ApiKeys.CREATE_PARTITIONS;
         TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.ALTER, request.parameter("topic"));
         int count = (int) Checks.number(
                 request.parameter("partitions"), "number of partitions in the console", Checks.MAX_PARTITIONS);
         extend(topic.name(), count, true);
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Extend topic " + topic.name() + " to " + Format.count(count, "partition"),
                 List.of(

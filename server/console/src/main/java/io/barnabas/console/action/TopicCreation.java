@@ -38,7 +38,7 @@ final class TopicCreation implements Action {
     }
 
     @Override
-    public Plan plan(Request request, User user) {
+    public ActionPlan plan(Request request, User user) {
         CreatableTopic topic = topic(request);
         requirePermission(user, topic.name());
         Checks.notInternal(topic.name());
@@ -58,7 +58,7 @@ final class TopicCreation implements Action {
             notes.add(
                     "A partition is not available while its broker is stopped, and lost if the disk of this broker fails.");
         }
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(ApiKeys.CREATE_TOPICS, ResourceType.TOPIC, topic.name()),
                 "Create topic " + topic.name(),
                 notes,

@@ -54,7 +54,7 @@ final class TopicDeletion {
         this.stored = stored;
     }
 
-    Plan planEmptying(Request request, User user) {
+    ActionPlan planEmptying(Request request, User user) {
         ApiKeys api = ApiKeys.DELETE_RECORDS;
         TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.DELETE, request.parameter("topic"));
         if (!SettingEffect.deletes(Checks.settings(settings, topic.name()))) {
@@ -67,7 +67,7 @@ final class TopicDeletion {
         } else if (messages.all().isNothing()) {
             throw new ActionException("The topic is empty already.");
         }
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Empty topic " + topic.name(),
                 "This deletes " + messages.all().words() + " for good, also if consumers have not read them.",
@@ -122,11 +122,11 @@ final class TopicDeletion {
         return problems;
     }
 
-    Plan planDeletion(Request request, User user) {
+    ActionPlan planDeletion(Request request, User user) {
         ApiKeys api = ApiKeys.DELETE_TOPICS;
         TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.DELETE, request.parameter("topic"));
         StoredMessages messages = stored.apply(topic);
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Delete topic " + topic.name(),
                 "The topic is deleted for good, with its settings and the offsets of groups in it. It has "

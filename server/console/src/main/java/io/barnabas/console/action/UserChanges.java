@@ -47,7 +47,7 @@ final class UserChanges {
     }
 
     /** Replaces all credentials of the user, so that the old password ends for every mechanism. */
-    Plan planPassword(Request request, User user) {
+    ActionPlan planPassword(Request request, User user) {
         String name = name(request, user);
         String password = request.parameter("password");
         if (password.isEmpty() || !password.equals(request.parameter("repeated"))) {
@@ -82,7 +82,7 @@ final class UserChanges {
                 user);
     }
 
-    Plan planDeletion(Request request, User user) {
+    ActionPlan planDeletion(Request request, User user) {
         String name = name(request, user);
         Map<ScramMechanism, Integer> present = credentials(name);
         if (present.isEmpty()) {
@@ -105,7 +105,7 @@ final class UserChanges {
         return name;
     }
 
-    private Plan plan(
+    private ActionPlan plan(
             String title,
             String name,
             Map<ScramMechanism, Integer> present,
@@ -117,7 +117,7 @@ final class UserChanges {
         String note = present.isEmpty()
                 ? "ACLs for User:" + name + " say what the new user may do."
                 : "Open connections stay until they must log in again. The user's ACLs, quotas and delegation tokens stay, too.";
-        return new Plan(
+        return new ActionPlan(
                 Subject.of(API, ResourceType.USER, name),
                 title,
                 warning,

@@ -71,7 +71,7 @@ final class TimeLags {
                 .flatMap(List::stream)
                 .filter(offset -> offset.lag() == 0)
                 .forEach(offset -> lagsMs.put(offset, 0L));
-        List<GroupOffset> behind = inTurns(groups);
+        List<GroupOffset> behind = roundRobin(groups);
         Map<TopicPartition, Long> starts = offsets.find(
                 behind.stream().map(GroupOffset::partition).distinct().toList(), PartitionOffsets.EARLIEST);
         for (GroupOffset offset : behind) {
@@ -90,7 +90,7 @@ final class TimeLags {
     }
 
     /** Orders the lags round-robin: the largest of each group, then the second largest, and so on. One group must not use up the budget. */
-    private static List<GroupOffset> inTurns(Collection<List<GroupOffset>> groups) {
+    private static List<GroupOffset> roundRobin(Collection<List<GroupOffset>> groups) {
         List<List<GroupOffset>> sorted = groups.stream()
                 .map(group -> group.stream()
                         .filter(offset -> offset.lag() > 0)

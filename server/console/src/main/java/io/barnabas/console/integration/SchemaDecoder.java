@@ -39,7 +39,7 @@ public final class SchemaDecoder {
 
     /** A decoder that asks the registry of a broker. */
     public static SchemaDecoder of(KafkaConfig config, Time time) {
-        return SchemaLibraries.hasRegistry(config) ? new SchemaDecoder(new LateConverter(config), time) : NONE;
+        return SchemaLibraries.hasRegistry(config) ? new SchemaDecoder(new LazyConverter(config), time) : NONE;
     }
 
     /** Whether the broker has a schema registry. */
@@ -88,11 +88,11 @@ public final class SchemaDecoder {
     }
 
     /** Loads the classes at the first call. */
-    private static final class LateConverter implements BiFunction<byte[], Boolean, String> {
+    private static final class LazyConverter implements BiFunction<byte[], Boolean, String> {
         private final KafkaConfig config;
         private BiFunction<byte[], Boolean, String> converter;
 
-        LateConverter(KafkaConfig config) {
+        LazyConverter(KafkaConfig config) {
             this.config = config;
         }
 

@@ -100,14 +100,14 @@ public final class SchemaLibraries {
             for (int i = 0; i < urls.length; i++) {
                 urls[i] = jars[i].toURI().toURL();
             }
-            loader = new OwnJarsFirst(urls, SchemaLibraries.class.getClassLoader());
+            loader = new ChildFirstLoader(urls, SchemaLibraries.class.getClassLoader());
         }
         return loader;
     }
 
     /** A child-first class loader, because a plugin on the broker's class path can bring another release of Guava or Protobuf. */
-    static final class OwnJarsFirst extends URLClassLoader {
-        OwnJarsFirst(URL[] jars, ClassLoader parent) {
+    static final class ChildFirstLoader extends URLClassLoader {
+        ChildFirstLoader(URL[] jars, ClassLoader parent) {
             super(jars, parent);
         }
 

@@ -34,7 +34,7 @@ final class BackwardScan extends PartitionScan {
     private long low;
 
     /** @param maxPartBytes the size of an answer, unless there is less or a single batch is larger */
-    BackwardScan(int partition, long start, long before, int maxPartBytes, BatchSearch search, Selection selection) {
+    BackwardScan(int partition, long start, long before, int maxPartBytes, BatchSearch search, TopMessages selection) {
         super(partition, search, selection);
         this.start = start;
         this.end = before;

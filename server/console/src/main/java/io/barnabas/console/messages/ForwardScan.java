@@ -10,7 +10,7 @@ final class ForwardScan extends PartitionScan {
     private long position;
     private long rank = Long.MIN_VALUE;
 
-    ForwardScan(int partition, long from, long end, int partBytes, BatchSearch search, Selection selection) {
+    ForwardScan(int partition, long from, long end, int partBytes, BatchSearch search, TopMessages selection) {
         super(partition, search, selection);
         this.position = from;
         this.end = end;

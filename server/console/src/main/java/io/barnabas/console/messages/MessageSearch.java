@@ -86,7 +86,7 @@ public final class MessageSearch {
     }
 
     Result search(Query query, Budget budget) {
-        Selection selection = new Selection(query.maxMessages(), query.newestFirst());
+        TopMessages selection = new TopMessages(query.maxMessages(), query.newestFirst());
         Map<Integer, String> problems = new TreeMap<>();
         Map<Integer, Long> ends = new TreeMap<>();
         List<PartitionScan> scans = scans(query, budget, selection, ends, problems);
@@ -137,14 +137,14 @@ public final class MessageSearch {
     }
 
     /** Whether there are enough messages, and each partition had a chance to add newer or older ones. */
-    private static boolean isComplete(Selection selection, List<PartitionScan> open) {
+    private static boolean isComplete(TopMessages selection, List<PartitionScan> open) {
         return selection.isFull() && open.stream().allMatch(scan -> scan.parts() > 0);
     }
 
     private List<PartitionScan> scans(
             Query query,
             Budget budget,
-            Selection selection,
+            TopMessages selection,
             Map<Integer, Long> knownEnds,
             Map<Integer, String> problems) {
         List<TopicPartition> partitions = query.positions().keySet().stream()

@@ -124,7 +124,7 @@ public final class MessagesPage implements Page {
             Link next,
             Live live) {
         /** Whether the browser asks for more rows. */
-        public boolean goesOn() {
+        public boolean hasMoreSteps() {
             return live != null || (progress != null && progress.step() != null);
         }
     }
@@ -242,10 +242,10 @@ public final class MessagesPage implements Page {
             next = new Link("Search more partitions", form.address(FIRST, Long.toString(nextFirst)));
         }
         // The next step would replace the problems before the user has seen them.
-        boolean goesOn = next != null && problems.isEmpty() && count(request, FOUND) + rows.size() < MESSAGES;
+        boolean hasMoreSteps = next != null && problems.isEmpty() && count(request, FOUND) + rows.size() < MESSAGES;
         String note = schemas.hasRegistry() && !(form.key() + form.text()).isEmpty() ? STORED_BYTES : "";
         long left = hasMorePartitions ? -1 : result.left();
-        Progress progress = progress(request, result.tally(), left, rows.size(), note, goesOn ? next.address() : null);
+        Progress progress = progress(request, result.tally(), left, rows.size(), note, hasMoreSteps ? next.address() : null);
         return new Messages(form, title(form), problems, -1, rows, false, progress, next, null);
     }
 

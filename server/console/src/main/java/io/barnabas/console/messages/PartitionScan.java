@@ -9,12 +9,12 @@ abstract class PartitionScan {
 
     final int partition;
     final BatchSearch search;
-    final Selection selection;
+    final TopMessages selection;
     final Tally tally = new Tally();
     private boolean stopped;
     private int parts;
 
-    PartitionScan(int partition, BatchSearch search, Selection selection) {
+    PartitionScan(int partition, BatchSearch search, TopMessages selection) {
         this.partition = partition;
         this.search = search;
         this.selection = selection;

@@ -1,7 +1,7 @@
 package io.barnabas.console.metrics;
 
 import io.barnabas.common.security.tls.TlsContext;
-import io.barnabas.console.metrics.Family.Type;
+import io.barnabas.console.metrics.MetricFamily.Type;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.config.Listener;
@@ -20,16 +20,16 @@ final class BrokerFamilies {
     private BrokerFamilies() {}
 
     /** Totals of the cluster. Only the controller has them, so that sums over all brokers are right. */
-    static List<Family<?>> ofCluster(MetadataImage metadata, int brokerId) {
+    static List<MetricFamily<?>> ofCluster(MetadataImage metadata, int brokerId) {
         if (metadata.controllerId() != brokerId) {
             return List.of();
         }
         List<TopicImage> topics = new ArrayList<>(metadata.topicCount());
         metadata.forEachTopic(topics::add);
         return List.of(
-                Family.single("kafka_brokers", Type.GAUGE, "Number of live brokers", () -> metadata.brokers()
+                MetricFamily.single("kafka_brokers", Type.GAUGE, "Number of live brokers", () -> metadata.brokers()
                         .size()),
-                new Family<>(
+                new MetricFamily<>(
                         "kafka_topic_partitions",
                         Type.GAUGE,
                         "Number of partitions of a topic",
@@ -39,12 +39,12 @@ final class BrokerFamilies {
     }
 
     /** The room in log directories, as the broker saw it within the last second. */
-    static List<Family<?>> ofDisks(Collection<LogDir> dirs) {
+    static List<MetricFamily<?>> ofDisks(Collection<LogDir> dirs) {
         List<LogDir> all = List.copyOf(dirs);
         return List.of(
                 ofDisk("free_bytes", "Free space on the volume of a log directory", all, Room::usableBytes),
                 ofDisk("total_bytes", "Size of the volume of a log directory", all, Room::totalBytes),
-                new Family<>(
+                new MetricFamily<>(
                         "kafka_log_directory_refuses_writes",
                         Type.GAUGE,
                         "1 if producers cannot write to a log directory, because it is full or has failed",
@@ -54,8 +54,8 @@ final class BrokerFamilies {
                                 .value(dir.isOffline() || dir.space().isFull() ? 1 : 0)));
     }
 
-    private static Family<LogDir> ofDisk(String name, String help, List<LogDir> dirs, ToLongFunction<Room> value) {
-        return new Family<>("kafka_log_directory_" + name, Type.GAUGE, help, dirs, (dir, out) -> {
+    private static MetricFamily<LogDir> ofDisk(String name, String help, List<LogDir> dirs, ToLongFunction<Room> value) {
+        return new MetricFamily<>("kafka_log_directory_" + name, Type.GAUGE, help, dirs, (dir, out) -> {
             Room room = dir.space().lastRoom();
             if (!dir.isOffline() && room != Room.UNKNOWN) {
                 out.sample().label("logDirectory", dir.path().toString()).value(value.applyAsLong(room));
@@ -66,7 +66,7 @@ final class BrokerFamilies {
     private record Certificate(String listener, X509Certificate certificate) {}
 
     /** When the certificates of listeners expire. */
-    static List<Family<?>> ofCertificates(List<Listener> listeners, BrokerSecurity security) {
+    static List<MetricFamily<?>> ofCertificates(List<Listener> listeners, BrokerSecurity security) {
         List<Certificate> certificates = new ArrayList<>();
         for (Listener listener : listeners) {
             TlsContext tls = security.listener(listener.name()).tls();
@@ -74,7 +74,7 @@ final class BrokerFamilies {
                 tls.ownCertificates().forEach(each -> certificates.add(new Certificate(listener.name(), each)));
             }
         }
-        return List.of(new Family<>(
+        return List.of(new MetricFamily<>(
                 "kafka_certificate_expiry_timestamp_seconds",
                 Type.GAUGE,
                 "When the certificate of a listener expires, in seconds since 1970",

@@ -2,7 +2,7 @@ package io.barnabas.console.metrics;
 
 import io.barnabas.console.groups.ConsumerGroup;
 import io.barnabas.console.groups.GroupOffset;
-import io.barnabas.console.metrics.Family.Type;
+import io.barnabas.console.metrics.MetricFamily.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,10 +38,10 @@ final class GroupFamilies {
         }
     }
 
-    static List<Family<?>> of(List<ConsumerGroup> groups) {
+    static List<MetricFamily<?>> of(List<ConsumerGroup> groups) {
         GroupFamilies made = new GroupFamilies(groups);
         return List.of(
-                new Family<>(
+                new MetricFamily<>(
                         PREFIX + "members", Type.GAUGE, "Consumers in a group", groups, (group, out) -> out.sample()
                                 .label("consumergroup", group.id())
                                 .value(group.members())),
@@ -51,8 +51,8 @@ final class GroupFamilies {
                 made.sum("lag_sum", "Sum of lags in a topic", GroupOffset::lag));
     }
 
-    private Family<OfPartition> offset(String name, String help, ToLongFunction<GroupOffset> value) {
-        return new Family<>(PREFIX + name, Type.GAUGE, help, partitions, (each, out) -> {
+    private MetricFamily<OfPartition> offset(String name, String help, ToLongFunction<GroupOffset> value) {
+        return new MetricFamily<>(PREFIX + name, Type.GAUGE, help, partitions, (each, out) -> {
             long offset = value.applyAsLong(each.offset());
             if (offset != GroupOffset.UNKNOWN) {
                 each.topic()
@@ -64,8 +64,8 @@ final class GroupFamilies {
     }
 
     /** Returns a family with one sum per group and topic. It omits a sum with an unknown part, which would look like progress. */
-    private Family<OfTopic> sum(String name, String help, ToLongFunction<GroupOffset> value) {
-        return new Family<>(PREFIX + name, Type.GAUGE, help, topics, (each, out) -> {
+    private MetricFamily<OfTopic> sum(String name, String help, ToLongFunction<GroupOffset> value) {
+        return new MetricFamily<>(PREFIX + name, Type.GAUGE, help, topics, (each, out) -> {
             if (each.offsets().stream().mapToLong(value).noneMatch(offset -> offset == GroupOffset.UNKNOWN)) {
                 each.begin(out).value(each.offsets().stream().mapToLong(value).sum());
             }

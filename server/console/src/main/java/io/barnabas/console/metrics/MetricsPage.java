@@ -22,7 +22,7 @@ public final class MetricsPage {
     /** @param allPartitions whether to show the series of all partitions, however many there are */
     public CompletableFuture<Response> response(boolean allPartitions) {
         MetadataImage metadata = broker.broker().metadataCache().image();
-        List<Family<?>> families = new ArrayList<>(RegistryFamilies.of(broker.metrics(), allPartitions));
+        List<MetricFamily<?>> families = new ArrayList<>(RegistryFamilies.of(broker.metrics(), allPartitions));
         families.addAll(
                 PartitionFamilies.of(broker.broker().replicaManager()::forEachPartition, metadata, allPartitions));
         families.addAll(BrokerFamilies.ofCluster(metadata, broker.brokerId()));

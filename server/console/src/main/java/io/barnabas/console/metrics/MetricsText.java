@@ -16,12 +16,12 @@ final class MetricsText implements Body {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsText.class);
     private static final int PART_BYTES = 32 * 1024;
 
-    private final Iterator<Family<?>> families;
+    private final Iterator<MetricFamily<?>> families;
     private final SampleBuffer buffer = new SampleBuffer();
-    private Family<?> family;
+    private MetricFamily<?> family;
     private int next;
 
-    MetricsText(List<Family<?>> families) {
+    MetricsText(List<MetricFamily<?>> families) {
         this.families = families.iterator();
     }
 

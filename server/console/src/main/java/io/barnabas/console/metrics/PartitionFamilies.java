@@ -1,7 +1,7 @@
 package io.barnabas.console.metrics;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.console.metrics.Family.Type;
+import io.barnabas.console.metrics.MetricFamily.Type;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.partition.Leader;
@@ -22,7 +22,7 @@ final class PartitionFamilies {
 
     private final MetadataImage metadata;
     private final List<Labelled> partitions;
-    private final List<Family<?>> families = new ArrayList<>();
+    private final List<MetricFamily<?>> families = new ArrayList<>();
 
     /** A partition with its labels, which are the same in all families. */
     private record Labelled(Partition partition, byte[] labels) {
@@ -49,7 +49,7 @@ final class PartitionFamilies {
      * @param metadata the cluster
      * @param all whether the request asks for all partitions
      */
-    static List<Family<?>> of(Consumer<Consumer<Partition>> hosted, MetadataImage metadata, boolean all) {
+    static List<MetricFamily<?>> of(Consumer<Consumer<Partition>> hosted, MetadataImage metadata, boolean all) {
         List<Partition> partitions = new ArrayList<>();
         hosted.accept(partitions::add);
         if (!all && partitions.size() > MAX_PARTITIONS) {
@@ -72,7 +72,7 @@ final class PartitionFamilies {
         for (PartitionMetric metric : PartitionMetric.ALL) {
             String help = "MBean " + metric.name().domain() + ":type="
                     + metric.name().type() + ",name=" + metric.name().name();
-            families.add(new Family<>(
+            families.add(new MetricFamily<>(
                     FamilyNames.ofGauge(metric.name()),
                     Type.GAUGE,
                     help,
@@ -115,7 +115,7 @@ final class PartitionFamilies {
     }
 
     private void addOfLeader(String name, String help, ToLongBiFunction<Partition, Leader> value) {
-        families.add(new Family<>("kafka_topic_partition_" + name, Type.GAUGE, help, partitions, (each, out) -> {
+        families.add(new MetricFamily<>("kafka_topic_partition_" + name, Type.GAUGE, help, partitions, (each, out) -> {
             if (each.partition().state() instanceof Leader leader) {
                 each.write(value.applyAsLong(each.partition(), leader), out);
             }

@@ -1,7 +1,7 @@
 package io.barnabas.console.metrics;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.barnabas.console.metrics.Family.Type;
+import io.barnabas.console.metrics.MetricFamily.Type;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ClassLoadingMXBean;
 import java.lang.management.GarbageCollectorMXBean;
@@ -21,11 +21,11 @@ final class ProcessFamilies {
     private static final double MS_PER_S = 1_000;
     private static final double NS_PER_S = TimeUnit.SECONDS.toNanos(1);
 
-    private final List<Family<?>> families = new ArrayList<>();
+    private final List<MetricFamily<?>> families = new ArrayList<>();
 
     private ProcessFamilies() {}
 
-    static List<Family<?>> all() {
+    static List<MetricFamily<?>> all() {
         ProcessFamilies made = new ProcessFamilies();
         made.addMemory();
         made.addBuffers();
@@ -60,14 +60,14 @@ final class ProcessFamilies {
             String label,
             Map<String, MemoryUsage> usages,
             ToLongFunction<MemoryUsage> value) {
-        families.add(new Family<>(name, Type.GAUGE, help, List.copyOf(usages.entrySet()), (usage, out) -> out.sample()
+        families.add(new MetricFamily<>(name, Type.GAUGE, help, List.copyOf(usages.entrySet()), (usage, out) -> out.sample()
                 .label(label, usage.getKey())
                 .value(value.applyAsLong(usage.getValue()))));
     }
 
     private void addBuffers() {
         List<BufferPoolMXBean> pools = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class);
-        families.add(new Family<>(
+        families.add(new MetricFamily<>(
                 "jvm_buffer_pool_used_bytes",
                 Type.GAUGE,
                 "Bytes in use outside the heap",
@@ -76,7 +76,7 @@ final class ProcessFamilies {
     }
 
     private void addCollections() {
-        families.add(new Family<>(
+        families.add(new MetricFamily<>(
                 "jvm_gc_collection_seconds",
                 Type.SUMMARY,
                 "Time of garbage collections",
@@ -92,30 +92,30 @@ final class ProcessFamilies {
     private void addThreadsAndClasses() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         ClassLoadingMXBean classes = ManagementFactory.getClassLoadingMXBean();
-        families.add(Family.single("jvm_threads_current", Type.GAUGE, "Threads", threads::getThreadCount));
-        families.add(Family.single("jvm_threads_daemon", Type.GAUGE, "Daemon threads", threads::getDaemonThreadCount));
+        families.add(MetricFamily.single("jvm_threads_current", Type.GAUGE, "Threads", threads::getThreadCount));
+        families.add(MetricFamily.single("jvm_threads_daemon", Type.GAUGE, "Daemon threads", threads::getDaemonThreadCount));
         families.add(
-                Family.single("jvm_threads_peak", Type.GAUGE, "Most threads at one time", threads::getPeakThreadCount));
-        families.add(Family.single(
+                MetricFamily.single("jvm_threads_peak", Type.GAUGE, "Most threads at one time", threads::getPeakThreadCount));
+        families.add(MetricFamily.single(
                 "jvm_classes_currently_loaded", Type.GAUGE, "Loaded classes", classes::getLoadedClassCount));
     }
 
     private void addProcess() {
         double startSeconds = ManagementFactory.getRuntimeMXBean().getStartTime() / MS_PER_S;
-        families.add(Family.single(
+        families.add(MetricFamily.single(
                 "process_start_time_seconds",
                 Type.GAUGE,
                 "Start of the process, in seconds since 1970",
                 () -> startSeconds));
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
-            families.add(Family.single(
+            families.add(MetricFamily.single(
                     "process_cpu_seconds_total",
                     Type.COUNTER,
                     "CPU time of the process",
                     () -> system.getProcessCpuTime() / NS_PER_S));
-            families.add(Family.single(
+            families.add(MetricFamily.single(
                     "process_open_fds", Type.GAUGE, "Open files and sockets", system::getOpenFileDescriptorCount));
-            families.add(Family.single(
+            families.add(MetricFamily.single(
                     "process_max_fds",
                     Type.GAUGE,
                     "Limit of open files and sockets",

@@ -10,7 +10,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.NamedGauge;
 import io.barnabas.common.metrics.Readings;
 import io.barnabas.common.metrics.Timer;
-import io.barnabas.console.metrics.Family.Type;
+import io.barnabas.console.metrics.MetricFamily.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ final class RegistryFamilies {
     /** The quantiles of Apache Kafka's MBeans, as the JMX exporter writes them. */
     private static final List<String> QUANTILES = List.of("0.50", "0.75", "0.95", "0.98", "0.99", "0.999");
 
-    private final Map<String, Family<Series>> byName = new TreeMap<>();
+    private final Map<String, MetricFamily<Series>> byName = new TreeMap<>();
 
     /** A metric with its labels. */
     private record Series(Map<String, String> labels, Metric metric) {}
@@ -37,7 +37,7 @@ final class RegistryFamilies {
      * @param allPartitions whether to show gauges of partitions if there are more than
      *     {@value PartitionFamilies#MAX_PARTITIONS}
      */
-    static Collection<Family<Series>> of(Metrics metrics, boolean allPartitions) {
+    static Collection<MetricFamily<Series>> of(Metrics metrics, boolean allPartitions) {
         RegistryFamilies families = new RegistryFamilies();
         Map<MetricName, Metric> ofShares = new HashMap<>();
         metrics.forEach((name, metric) -> {
@@ -95,7 +95,7 @@ final class RegistryFamilies {
 
     private void add(
             String family, Type type, MetricName name, Metric metric, BiConsumer<Series, SampleBuffer> writer) {
-        byName.computeIfAbsent(family, missing -> new Family<>(family, type, help(name), new ArrayList<>(), writer))
+        byName.computeIfAbsent(family, missing -> new MetricFamily<>(family, type, help(name), new ArrayList<>(), writer))
                 .items()
                 .add(new Series(name.tags(), metric));
     }

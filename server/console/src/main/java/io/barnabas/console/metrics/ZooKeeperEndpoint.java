@@ -44,11 +44,11 @@ public final class ZooKeeperEndpoint implements MetricsEndpoint {
     }
 
     private static Response response(List<Metric> metrics, boolean withJvm) {
-        List<Family<?>> families = new ArrayList<>(withJvm ? ProcessFamilies.all() : List.of());
+        List<MetricFamily<?>> families = new ArrayList<>(withJvm ? ProcessFamilies.all() : List.of());
         for (Metric metric : metrics) {
-            families.add(new Family<>(
+            families.add(new MetricFamily<>(
                     metric.name(),
-                    Family.Type.valueOf(metric.type().toUpperCase(Locale.ROOT)),
+                    MetricFamily.Type.valueOf(metric.type().toUpperCase(Locale.ROOT)),
                     metric.name(),
                     metric.samples(),
                     (sample, out) ->

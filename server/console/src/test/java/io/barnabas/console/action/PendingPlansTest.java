@@ -25,13 +25,13 @@ class PendingPlansTest {
         }
     });
 
-    private static Plan plan(String title) {
-        return new Plan(null, title, List.of(), List.of(), List.of(), "/", user -> List.of());
+    private static ActionPlan plan(String title) {
+        return new ActionPlan(null, title, List.of(), List.of(), List.of(), "/", user -> List.of());
     }
 
     @Test
     void shouldReturnEachPlanOnceAndToItsUserOnly() {
-        Plan plan = plan("first");
+        ActionPlan plan = plan("first");
         String token = plans.add(plan, ALICE);
         assertNull(plans.take(token, BOB));
         assertNull(plans.take("", ALICE));
@@ -42,7 +42,7 @@ class PendingPlansTest {
     @Test
     void shouldForgetOldPlans() {
         // Given
-        Plan plan = plan("second");
+        ActionPlan plan = plan("second");
         String first = plans.add(plan("first"), ALICE);
         nowMs = 1;
         String second = plans.add(plan, ALICE);
@@ -59,7 +59,7 @@ class PendingPlansTest {
     void shouldKeepAFewPlans() {
         // Given
         String first = plans.add(plan("first"), ALICE);
-        Plan plan = plan("second");
+        ActionPlan plan = plan("second");
         String second = plans.add(plan, ALICE);
 
         // When

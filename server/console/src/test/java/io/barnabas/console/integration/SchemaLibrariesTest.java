@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import com.google.common.base.Ascii;
 import io.barnabas.common.FieldFilter;
-import io.barnabas.console.integration.SchemaLibraries.OwnJarsFirst;
+import io.barnabas.console.integration.SchemaLibraries.ChildFirstLoader;
 import java.net.URL;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ class SchemaLibrariesTest {
     void shouldPreferItsOwnGuavaToThatOfAPlugin() throws Exception {
         URL[] guava = {Ascii.class.getProtectionDomain().getCodeSource().getLocation()};
 
-        try (OwnJarsFirst loader = new OwnJarsFirst(guava, getClass().getClassLoader())) {
+        try (ChildFirstLoader loader = new ChildFirstLoader(guava, getClass().getClassLoader())) {
             assertSame(loader, loader.loadClass(Ascii.class.getName()).getClassLoader());
             assertSame(FieldFilter.class, loader.loadClass(FieldFilter.class.getName()));
         }

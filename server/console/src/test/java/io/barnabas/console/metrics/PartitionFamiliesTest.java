@@ -121,7 +121,7 @@ class PartitionFamiliesTest {
         partitions.add(partition);
     }
 
-    private List<Family<?>> families(boolean all) {
+    private List<MetricFamily<?>> families(boolean all) {
         return PartitionFamilies.of(partitions::forEach, MetadataImage.EMPTY, all);
     }
 

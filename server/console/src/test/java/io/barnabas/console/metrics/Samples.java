@@ -11,7 +11,7 @@ final class Samples {
     private Samples() {}
 
     /** The complete text. */
-    static String text(Collection<? extends Family<?>> families) throws IOException {
+    static String text(Collection<? extends MetricFamily<?>> families) throws IOException {
         MetricsText text = new MetricsText(List.copyOf(families));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         while (text.writePart(out)) {
@@ -21,7 +21,7 @@ final class Samples {
     }
 
     /** The lines with values, in order. */
-    static List<String> of(Collection<? extends Family<?>> families) throws IOException {
+    static List<String> of(Collection<? extends MetricFamily<?>> families) throws IOException {
         return text(families)
                 .lines()
                 .filter(line -> !line.startsWith("#"))

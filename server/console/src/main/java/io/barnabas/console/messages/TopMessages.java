@@ -8,7 +8,7 @@ import java.util.PriorityQueue;
 import java.util.function.LongConsumer;
 
 /** A bounded priority queue of the first messages of all partitions, by time. It keeps no more than a page shows. */
-final class Selection {
+final class TopMessages {
     private static final Comparator<Entry> BY_TIME = Comparator.comparingLong(Entry::rank)
             .thenComparingLong(entry -> entry.message().offset())
             .thenComparingInt(entry -> entry.message().partition());
@@ -19,7 +19,7 @@ final class Selection {
 
     private record Entry(Message message, long rank, LongConsumer onRemoved) {}
 
-    Selection(int max, boolean newestFirst) {
+    TopMessages(int max, boolean newestFirst) {
         this.max = max;
         this.entries = new PriorityQueue<>(newestFirst ? BY_TIME : BY_TIME.reversed());
     }

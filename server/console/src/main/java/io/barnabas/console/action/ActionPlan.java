@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param change makes the change for a user. It checks permissions again, because they can have been revoked. It returns what did
  *     not work, one sentence each, or throws an {@link ActionException} if nothing has changed.
  */
-record Plan(
+record ActionPlan(
         Subject subject,
         String title,
         String warning,
@@ -28,7 +28,7 @@ record Plan(
         String next,
         Function<User, List<String>> change) {
     /** A change that destroys nothing. */
-    Plan(
+    ActionPlan(
             Subject subject,
             String title,
             List<String> notes,

@@ -12,7 +12,7 @@ import java.util.function.DoubleSupplier;
  * @param items what has samples
  * @param writer writes the samples of one item. It writes none if the item has no value.
  */
-record Family<T>(String name, Type type, String help, List<T> items, BiConsumer<T, SampleBuffer> writer) {
+record MetricFamily<T>(String name, Type type, String help, List<T> items, BiConsumer<T, SampleBuffer> writer) {
     /** Prometheus' types of metrics. */
     enum Type {
         COUNTER,
@@ -22,8 +22,8 @@ record Family<T>(String name, Type type, String help, List<T> items, BiConsumer<
     }
 
     /** A family with one sample that has no labels. */
-    static Family<DoubleSupplier> single(String name, Type type, String help, DoubleSupplier value) {
-        return new Family<>(
+    static MetricFamily<DoubleSupplier> single(String name, Type type, String help, DoubleSupplier value) {
+        return new MetricFamily<>(
                 name, type, help, List.of(value), (read, out) -> out.sample().value(read.getAsDouble()));
     }
 
