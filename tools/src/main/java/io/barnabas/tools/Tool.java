@@ -4,7 +4,7 @@ import io.barnabas.cli.BaseCommand;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
-import io.barnabas.clients.LateNettyLogging;
+import io.barnabas.clients.LazyNettyLogging;
 import io.barnabas.clients.consumer.NoOffsetForPartitionException;
 import io.barnabas.clients.errors.ClientExceptions;
 import io.barnabas.clients.serialization.SerializationException;
@@ -87,7 +87,7 @@ public abstract class Tool extends BaseCommand {
      */
     public static void suitCommand(Map<String, String> settings) {
         settings.putIfAbsent(ClientConfigs.BOOTSTRAP_TIMEOUT_MS, BOOTSTRAP_TIMEOUT_MS);
-        LateNettyLogging.install();
+        LazyNettyLogging.install();
     }
 
     /** The name of the exception Apache's tools would show for a failure, followed by its text. */

@@ -28,7 +28,7 @@ final class Connection {
     }
 
     /** A frame that is not completely written to the socket yet. */
-    private record Unwritten(ByteBuffer[] frame, InFlight request) {}
+    private record Unwritten(ByteBuffer[] frame, InFlightRequest request) {}
 
     private Node node;
     private final InetSocketAddress address;
@@ -40,9 +40,9 @@ final class Connection {
     private final FrameReader reader = new FrameReader();
     private final Deque<Unwritten> unwritten = new ArrayDeque<>();
     /** Requests that have been sent completely and have no response yet. */
-    private final Deque<InFlight> written = new ArrayDeque<>();
+    private final Deque<InFlightRequest> written = new ArrayDeque<>();
 
-    private final Deque<InFlight> inFlight = new ArrayDeque<>();
+    private final Deque<InFlightRequest> inFlight = new ArrayDeque<>();
     private final long startedMs;
     private State state = State.CONNECTING;
     private boolean connected;
@@ -116,7 +116,7 @@ final class Connection {
     }
 
     /** Writes a frame to the socket. The part that does not fit is written when the selector reports room. */
-    void send(ByteBuffer[] frame, InFlight request) throws IOException {
+    void send(ByteBuffer[] frame, InFlightRequest request) throws IOException {
         if (request.expectsResponse()) {
             inFlight.addLast(request);
         }
@@ -133,7 +133,7 @@ final class Connection {
                 key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
                 return;
             }
-            InFlight request = unwritten.removeFirst().request();
+            InFlightRequest request = unwritten.removeFirst().request();
             if (!request.expectsResponse()) {
                 written.addLast(request);
             }
@@ -213,12 +213,12 @@ final class Connection {
     }
 
     /** Removes and returns a request that was sent and has no response, or null. */
-    InFlight nextWritten() {
+    InFlightRequest nextWritten() {
         return written.pollFirst();
     }
 
     /** The request whose response comes next, or null. */
-    InFlight oldestInFlight() {
+    InFlightRequest oldestInFlight() {
         return inFlight.peekFirst();
     }
 
@@ -233,8 +233,8 @@ final class Connection {
     }
 
     /** Removes and returns all requests without a response, oldest first. */
-    Iterable<InFlight> takeInFlight() {
-        Deque<InFlight> taken = new ArrayDeque<>(inFlight);
+    Iterable<InFlightRequest> takeInFlight() {
+        Deque<InFlightRequest> taken = new ArrayDeque<>(inFlight);
         inFlight.clear();
         for (Unwritten each : unwritten) {
             if (!each.request().expectsResponse()) {
@@ -248,7 +248,7 @@ final class Connection {
     /** When the oldest request is overdue, in ms; {@code Long.MAX_VALUE} when none waits. */
     long deadlineMs() {
         long deadline = loginDeadlineMs;
-        for (InFlight request : inFlight) {
+        for (InFlightRequest request : inFlight) {
             deadline = Math.min(deadline, request.deadlineMs());
         }
         return deadline;

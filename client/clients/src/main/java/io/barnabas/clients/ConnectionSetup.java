@@ -65,7 +65,7 @@ final class ConnectionSetup implements Logins.Connector, AutoCloseable {
 
     private static void send(Connection connection, RequestHeader header, ApiMessage request) throws IOException {
         // The deadline of the whole setup applies.
-        connection.send(FrameWriter.frame(header, request), new InFlight(null, header, Long.MAX_VALUE));
+        connection.send(FrameWriter.frame(header, request), new InFlightRequest(null, header, Long.MAX_VALUE));
     }
 
     /** Handles the response to an ApiVersions or SASL request. */

@@ -43,7 +43,7 @@ public final class Metadata {
     private long lastSuccessMs = Long.MIN_VALUE;
     private ApiException fatal;
     private ApiException refusal;
-    private final CompletableFuture<ApiException> hopeless = new CompletableFuture<>();
+    private final CompletableFuture<ApiException> fatalFailure = new CompletableFuture<>();
     private Map<String, Errors> lastTopicErrors = Map.of();
 
     /**
@@ -207,12 +207,12 @@ public final class Metadata {
             fatal = failure;
             notifyAll();
         }
-        hopeless.complete(failure);
+        fatalFailure.complete(failure);
     }
 
     /** Completes with {@link #fatal()} when it occurs. Other waits use this to end early. */
-    public CompletableFuture<ApiException> hopeless() {
-        return hopeless;
+    public CompletableFuture<ApiException> fatalFailure() {
+        return fatalFailure;
     }
 
     void onResponse(MetadataResponseData response, int correlationId, long nowMs) {

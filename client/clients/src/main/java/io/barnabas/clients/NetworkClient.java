@@ -180,7 +180,7 @@ public final class NetworkClient implements AutoCloseable {
         RequestHeader header = new RequestHeader(request.api(), version, nextCorrelationId++, settings.clientId());
         ByteBuffer[] frame = FrameWriter.frame(header, body);
         try {
-            connection.send(frame, new InFlight(request, header, nowMs + request.timeoutMs()));
+            connection.send(frame, new InFlightRequest(request, header, nowMs + request.timeoutMs()));
             completeWritten(connection);
         } catch (IOException e) {
             lost(connection, Errors.NETWORK_EXCEPTION);
@@ -189,7 +189,7 @@ public final class NetworkClient implements AutoCloseable {
 
     /** Completes the written requests that expect no response (acks=0). */
     private void completeWritten(Connection connection) {
-        for (InFlight sent = connection.nextWritten(); sent != null; sent = connection.nextWritten()) {
+        for (InFlightRequest sent = connection.nextWritten(); sent != null; sent = connection.nextWritten()) {
             RequestHeader header = sent.header();
             int nodeId = sent.request().nodeId();
             complete(
@@ -284,7 +284,7 @@ public final class NetworkClient implements AutoCloseable {
     private void onFrame(Connection connection, ByteBuffer frame) throws IOException {
         // The request stays in flight until its response is parsed.
         // An unreadable response closes the connection, which fails all requests in flight.
-        InFlight inFlight = connection.oldestInFlight();
+        InFlightRequest inFlight = connection.oldestInFlight();
         if (inFlight == null) {
             throw new SchemaException("A response to a request that was not made");
         }
@@ -342,7 +342,7 @@ public final class NetworkClient implements AutoCloseable {
     }
 
     private void failInFlight(Connection connection, Errors error) {
-        for (InFlight inFlight : connection.takeInFlight()) {
+        for (InFlightRequest inFlight : connection.takeInFlight()) {
             if (!inFlight.isInternal()) {
                 complete(
                         inFlight.request(),
@@ -420,7 +420,7 @@ public final class NetworkClient implements AutoCloseable {
     @Override
     public void close() {
         for (Connection connection : connections.all()) {
-            for (InFlight inFlight : connection.takeInFlight()) {
+            for (InFlightRequest inFlight : connection.takeInFlight()) {
                 if (!inFlight.isInternal()) {
                     complete(
                             inFlight.request(),

@@ -73,7 +73,7 @@ final class AdminCall {
     }
 
     /** Takes over the retry state of an earlier call: the number of attempts, the last failure and the next attempt's time. */
-    AdminCall goingOn(int triesBefore, ApiException why, long newNextAttemptMs) {
+    AdminCall withRetryState(int triesBefore, ApiException why, long newNextAttemptMs) {
         tries = triesBefore;
         lastFailure = why;
         nextAttemptMs = newNextAttemptMs;

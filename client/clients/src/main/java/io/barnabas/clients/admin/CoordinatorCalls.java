@@ -221,7 +221,7 @@ final class CoordinatorCalls {
             Errors error = outcomes.get(group);
             if (error == null) {
                 sendAlone(group, groups.size(), attempt, again);
-            } else if (isPassing(error)) {
+            } else if (isRetriable(error)) {
                 moved.add(group);
             } else if (error != Errors.NONE) {
                 attempt.inquiry().onFailure().accept(group, failure(error, group));
@@ -236,7 +236,7 @@ final class CoordinatorCalls {
         Attempt next = attempt.next();
         long nowMs = submission.nowMs();
         long nextAttemptMs = nowMs + retryBackoff.afterFailures(next.tries(), nowMs);
-        submission.submit(lookup(groups, next).goingOn(next.tries(), why, nextAttemptMs), attempt.deadlineMs());
+        submission.submit(lookup(groups, next).withRetryState(next.tries(), why, nextAttemptMs), attempt.deadlineMs());
     }
 
     private void sendAlone(String group, int askedTogether, Attempt attempt, Again again) {
@@ -253,7 +253,7 @@ final class CoordinatorCalls {
     }
 
     /** Whether the error is retriable: this coordinator or another one will answer later. */
-    static boolean isPassing(Errors error) {
+    static boolean isRetriable(Errors error) {
         return switch (error) {
             case COORDINATOR_LOAD_IN_PROGRESS,
                     COORDINATOR_NOT_AVAILABLE,

@@ -52,7 +52,7 @@ final class GroupCalls {
     }
 
     /** Collects the listings of all brokers. It completes when the last broker has answered. */
-    private static final class Gathering {
+    private static final class ListingCollector {
         private final ListConsumerGroupsResult result =
                 new ListConsumerGroupsResult(new CompletableFuture<>(), new CompletableFuture<>());
         /** A hash map, so that the order is the one that Kafka's users see. */
@@ -62,7 +62,7 @@ final class GroupCalls {
         private final Predicate<ConsumerGroupListing> wanted;
         private int missing;
 
-        Gathering(Predicate<ConsumerGroupListing> wanted) {
+        ListingCollector(Predicate<ConsumerGroupListing> wanted) {
             this.wanted = wanted;
         }
 
@@ -75,7 +75,7 @@ final class GroupCalls {
     }
 
     ListConsumerGroupsResult list(ListConsumerGroupsOptions options, Predicate<ConsumerGroupListing> wanted) {
-        Gathering gathering = new Gathering(wanted);
+        ListingCollector gathering = new ListingCollector(wanted);
         long deadlineMs = submission.nowMs() + apiTimeoutMs;
         AdminCall findAllBrokers = new AdminCall(
                 "findAllBrokers",
@@ -105,7 +105,7 @@ final class GroupCalls {
         return gathering.result;
     }
 
-    private static AdminCall listing(int broker, ListConsumerGroupsOptions options, Gathering gathering) {
+    private static AdminCall listing(int broker, ListConsumerGroupsOptions options, ListingCollector gathering) {
         int oldest = !options.types().isEmpty()
                 ? FIRST_LIST_VERSION_BY_TYPE
                 : options.states().isEmpty() ? 0 : FIRST_LIST_VERSION_BY_STATE;
@@ -135,7 +135,7 @@ final class GroupCalls {
         return names;
     }
 
-    private static void onListing(ListGroupsResponseData response, Gathering gathering) {
+    private static void onListing(ListGroupsResponseData response, ListingCollector gathering) {
         Errors error = Errors.forCode(response.errorCode());
         if (error == Errors.COORDINATOR_LOAD_IN_PROGRESS || error == Errors.COORDINATOR_NOT_AVAILABLE) {
             throw error.exception();

@@ -212,7 +212,7 @@ final class GroupOffsetCalls {
         for (OffsetCommitResponseData.OffsetCommitResponseTopic topic : response.topics()) {
             for (OffsetCommitResponseData.OffsetCommitResponsePartition partition : topic.partitions()) {
                 Errors error = Errors.forCode(partition.errorCode());
-                if (CoordinatorCalls.isPassing(error)) {
+                if (CoordinatorCalls.isRetriable(error)) {
                     ofGroup = error;
                 } else {
                     settle(futures, new TopicPartition(topic.name(), partition.partitionIndex()), error);

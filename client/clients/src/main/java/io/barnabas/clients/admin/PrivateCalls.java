@@ -339,7 +339,7 @@ public final class PrivateCalls {
             untried = null;
             long nowMs = submission.nowMs();
             long nextAttemptMs = nowMs + retryBackoff.afterFailures(++tries, nowMs);
-            submission.submit(call(target).goingOn(tries, why, nextAttemptMs), deadlineMs);
+            submission.submit(call(target).withRetryState(tries, why, nextAttemptMs), deadlineMs);
         }
 
         private void onFailure(ApiException failure) {

@@ -237,7 +237,7 @@ final class ShareGroupCalls {
     /** Completes the future, or fails it with the broker's text. A temporary error is returned instead, otherwise NONE. */
     private static <K, V> Errors settle(Futures<K, V> futures, K key, short code, String message, V value) {
         Errors error = Errors.forCode(code);
-        if (CoordinatorCalls.isPassing(error)) {
+        if (CoordinatorCalls.isRetriable(error)) {
             return error;
         }
         if (error == Errors.NONE) {

@@ -136,7 +136,7 @@ final class TransactionCalls {
     }
 
     /** Collects the listings of all brokers. It completes when the last broker has answered. */
-    private static final class Gathering {
+    private static final class ListingCollector {
         private final CompletableFuture<Map<Integer, List<TransactionListing>>> result = new CompletableFuture<>();
         private final Map<Integer, List<TransactionListing>> listings = new TreeMap<>();
         private int missing;
@@ -150,7 +150,7 @@ final class TransactionCalls {
     }
 
     CompletableFuture<Map<Integer, List<TransactionListing>>> list(ListTransactionsOptions options) {
-        Gathering gathering = new Gathering();
+        ListingCollector gathering = new ListingCollector();
         long deadlineMs = submission.nowMs() + apiTimeoutMs;
         AdminCall findAllBrokers = new AdminCall(
                 "listTransactions(api=METADATA)",
@@ -176,7 +176,7 @@ final class TransactionCalls {
         return gathering.result;
     }
 
-    private static AdminCall listing(int broker, ListTransactionsOptions options, Gathering gathering) {
+    private static AdminCall listing(int broker, ListTransactionsOptions options, ListingCollector gathering) {
         VersionRange all = VersionRange.of(ApiKeys.LIST_TRANSACTIONS);
         int oldest = options.runningLongerThanMs() >= 0 ? FIRST_LIST_VERSION_BY_DURATION : all.min();
         return new AdminCall(

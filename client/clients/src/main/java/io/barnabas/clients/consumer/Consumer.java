@@ -37,7 +37,7 @@ public final class Consumer<K, V> implements AutoCloseable {
     private final ConsumerConfig config;
     private final Duration apiTimeout;
     private final ConsumerParts<K, V> parts;
-    private final Access access;
+    private final ConsumerLock access;
     private final Positions positions;
     private final Subscriptions subscriptions;
     private final Waiter waiter;

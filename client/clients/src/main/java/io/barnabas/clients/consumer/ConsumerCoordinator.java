@@ -38,7 +38,7 @@ final class ConsumerCoordinator implements GroupProtocol {
     private final Metadata metadata;
     private final Subscriptions subscriptions;
     private final Positions positions;
-    private final Access access;
+    private final ConsumerLock access;
     private final ClientLogger log;
     private final GroupSettings settings;
     private final String rackId;
@@ -69,7 +69,7 @@ final class ConsumerCoordinator implements GroupProtocol {
             Metadata metadata,
             Subscriptions subscriptions,
             Positions positions,
-            Access access,
+            ConsumerLock access,
             ClientLogger log) {
         this.client = client;
         this.metadata = metadata;

@@ -12,7 +12,7 @@ import java.util.Map;
 final class ConsumerParts<K, V> {
     private static final int MAX_IN_FLIGHT = 100;
 
-    final Access access = new Access();
+    final ConsumerLock access = new ConsumerLock();
     final Positions positions = new Positions();
     final Subscriptions subscriptions;
     final Waiter waiter;

@@ -53,7 +53,7 @@ final class PollLoop<K, V> {
         }
         long deadlineMs = waiter.deadlineMs(timeoutMs);
         do {
-            waiter.throwIfHopeless();
+            waiter.throwIfWaitMustEnd();
             if (coordinator != null) {
                 coordinator.poll();
             }

@@ -12,11 +12,11 @@ final class Rebalances {
     private static final String LOGGER = "org.apache.kafka.clients.consumer.internals.ConsumerRebalanceListenerInvoker";
 
     private final Subscriptions subscriptions;
-    private final Access access;
+    private final ConsumerLock access;
     private final ClientLogger log;
     private RuntimeException failure;
 
-    Rebalances(Subscriptions subscriptions, Access access, ClientLogger log) {
+    Rebalances(Subscriptions subscriptions, ConsumerLock access, ClientLogger log) {
         this.subscriptions = subscriptions;
         this.access = access;
         this.log = log;

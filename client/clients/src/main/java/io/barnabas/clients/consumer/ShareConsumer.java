@@ -36,7 +36,7 @@ public final class ShareConsumer<K, V> implements AutoCloseable {
             ConsumerConfig.GROUP_INSTANCE_ID,
             ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY);
 
-    private final Access access = new Access();
+    private final ConsumerLock access = new ConsumerLock();
     private final int maxPollRecords;
     private final Metadata metadata;
     private final NetworkClient client;
@@ -123,7 +123,7 @@ public final class ShareConsumer<K, V> implements AutoCloseable {
             ConsumerRecords<K, V> records;
             do {
                 fetcher.commit();
-                waiter.throwIfHopeless();
+                waiter.throwIfWaitMustEnd();
                 membership.onPoll();
                 records = fetcher.fetch(Math.min(maxRecords, maxPollRecords), Math.max(0, deadlineMs - client.nowMs()));
             } while (records.isEmpty() && client.nowMs() < deadlineMs);

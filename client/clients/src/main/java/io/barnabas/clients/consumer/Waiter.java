@@ -79,7 +79,7 @@ final class Waiter {
      * Throws after a wakeup or an interrupt, and for an unreachable cluster, a refused login or an unreadable topic. A refused
      * login is thrown once. The next call tries again.
      */
-    void throwIfHopeless() {
+    void throwIfWaitMustEnd() {
         if (wakeup) {
             wakeup = false;
             throw new WakeupException();
@@ -133,7 +133,7 @@ final class Waiter {
             if (condition.isMet()) {
                 return;
             }
-            throwIfHopeless();
+            throwIfWaitMustEnd();
             long leftMs = deadlineMs - client.nowMs();
             if (leftMs <= 0) {
                 throw new TimeoutException("Timeout of " + timeoutMs + "ms expired before " + what);

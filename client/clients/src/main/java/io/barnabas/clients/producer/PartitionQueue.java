@@ -18,7 +18,7 @@ final class PartitionQueue {
     private final TopicQueues topic;
     private final BatchOrder order;
     /** Null if the records have no sequence numbers. */
-    private final Numbering numbering;
+    private final SequenceNumbers numbering;
 
     private final Deque<ProducerBatch> waiting = new ArrayDeque<>();
     /** Batches that were sent and have no outcome, in the order of their first send. Some of them wait for a retry. */
@@ -32,7 +32,7 @@ final class PartitionQueue {
         this.partition = partition;
         this.topic = topic;
         this.order = order;
-        this.numbering = order == BatchOrder.NUMBERED ? new Numbering() : null;
+        this.numbering = order == BatchOrder.NUMBERED ? new SequenceNumbers() : null;
     }
 
     TopicPartition partition() {
@@ -70,7 +70,7 @@ final class PartitionQueue {
     /** Whether the oldest waiting batch can be sent without risking the order. */
     boolean mayDrain() {
         return switch (order) {
-            case NUMBERED -> numbering.mayGo(waiting.peekFirst(), inFlight, withoutOutcome.size());
+            case NUMBERED -> numbering.maySend(waiting.peekFirst(), inFlight, withoutOutcome.size());
             case ONE_AT_A_TIME -> inFlight == 0;
             case NONE -> true;
         };
@@ -156,7 +156,7 @@ final class PartitionQueue {
     }
 
     /** Removes and returns the waiting batches that no broker can have written, oldest first. */
-    List<ProducerBatch> withdrawUnseen() {
+    List<ProducerBatch> removeUnwritten() {
         List<ProducerBatch> unseen = new ArrayList<>();
         for (ProducerBatch batch : waiting) {
             if (!batch.mayBeWritten()) {

@@ -63,7 +63,7 @@ public final class Producer<K, V> implements AutoCloseable {
     private final TransactionManager transactions;
 
     private final Metadata metadata;
-    private final TopicWait topics;
+    private final MetadataWait topics;
     private final RecordAccumulator accumulator;
     private final Sender sender;
     private final NetworkClient client;
@@ -130,7 +130,7 @@ public final class Producer<K, V> implements AutoCloseable {
                 metadata,
                 Time.SYSTEM,
                 log);
-        this.topics = new TopicWait(metadata, config.maxBlockMs(), client::nowMs, client::wakeup);
+        this.topics = new MetadataWait(metadata, config.maxBlockMs(), client::nowMs, client::wakeup);
         NodeAvailability availability = new NodeAvailability(config.availabilityTimeoutMs());
         this.accumulator =
                 new RecordAccumulator(config, chooser(availability), client::nowMs, client::wakeup, transactions);
@@ -238,7 +238,7 @@ public final class Producer<K, V> implements AutoCloseable {
         }
         ClusterMetadata cluster = metadata.cluster();
         long maxBlockMs = config.maxBlockMs();
-        if (!TopicWait.isKnown(cluster, record.topic(), record.partition())) {
+        if (!MetadataWait.isKnown(cluster, record.topic(), record.partition())) {
             long startMs = client.nowMs();
             cluster = topics.await(record.topic(), record.partition());
             maxBlockMs = Math.max(0, maxBlockMs - (client.nowMs() - startMs));
@@ -247,7 +247,7 @@ public final class Producer<K, V> implements AutoCloseable {
         byte[] value = valueSerializer.serialize(record.topic(), record.value());
         Header[] headers =
                 record.headers().isEmpty() ? NO_HEADERS : record.headers().toArray(Header[]::new);
-        int size = Outgoing.sizeUpperBound(key, value, headers);
+        int size = PendingRecord.sizeUpperBound(key, value, headers);
         if (size > config.maxRequestSize() || size > config.bufferMemory()) {
             throw tooLarge(size);
         }
@@ -255,7 +255,7 @@ public final class Producer<K, V> implements AutoCloseable {
         long timestamp = record.timestamp() == null ? Time.SYSTEM.milliseconds() : record.timestamp();
         return accumulator.append(
                 cluster,
-                new Outgoing(record.topic(), partition, timestamp, key, value, headers, callback, size),
+                new PendingRecord(record.topic(), partition, timestamp, key, value, headers, callback, size),
                 maxBlockMs);
     }
 
@@ -360,7 +360,7 @@ public final class Producer<K, V> implements AutoCloseable {
 
     /** Completes, on the producer's thread, when no broker can be reached and the producer has given up trying. */
     public CompletableFuture<ApiException> unreachable() {
-        return metadata.hopeless();
+        return metadata.fatalFailure();
     }
 
     /** Sends all records accepted so far and waits for their outcome. Must not be called from a callback. */

@@ -73,7 +73,7 @@ final class ProducerBatch {
     }
 
     /** Adds a record, or returns null if there is no room. The first record always fits. */
-    SendFuture tryAppend(Outgoing record, double ratio) {
+    SendFuture tryAppend(PendingRecord record, double ratio) {
         if (closed || !builder.isEmpty() && !hasRoom(record.recordSizeUpperBound(), ratio)) {
             return null;
         }

@@ -32,7 +32,7 @@ interface ProducerIdentityProvider {
     void onFatal(ApiException failure);
 
     /** Starts to abort an open transaction, because the producer is closing. Returns whether a transaction is still open. */
-    boolean endWhatIsOpen();
+    boolean abortOpenTransaction();
 
     /** Called when the producer's thread stops. */
     void close();

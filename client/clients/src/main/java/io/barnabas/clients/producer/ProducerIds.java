@@ -110,7 +110,7 @@ final class ProducerIds implements ProducerIdentityProvider {
     }
 
     @Override
-    public boolean endWhatIsOpen() {
+    public boolean abortOpenTransaction() {
         return false;
     }
 

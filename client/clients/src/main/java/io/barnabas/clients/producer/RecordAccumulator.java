@@ -62,7 +62,7 @@ final class RecordAccumulator {
             LongSupplier clockMs,
             Runnable wakeup,
             TransactionManager transactions) {
-        this.batchSize = Math.max(Outgoing.EMPTY_BATCH_BYTES, config.batchSize());
+        this.batchSize = Math.max(PendingRecord.EMPTY_BATCH_BYTES, config.batchSize());
         this.lingerMs = config.lingerMs();
         this.deliveryTimeoutMs = config.deliveryTimeoutMs();
         this.compression = config.compression();
@@ -79,25 +79,25 @@ final class RecordAccumulator {
      *
      * @throws IllegalStateException when the producer is closed, or is transactional and not in a transaction
      */
-    SendFuture append(ClusterMetadata cluster, Outgoing record, long maxBlockMs) throws InterruptedException {
+    SendFuture append(ClusterMetadata cluster, PendingRecord record, long maxBlockMs) throws InterruptedException {
         TopicQueues topic = topic(record.topic());
         BufferMemory.Lease lease = null;
         boolean due = false;
         try {
             while (true) {
                 PartitionQueue queue =
-                        topic.queue(record.goesAnywhere() ? topic.sticky().current(cluster) : record.partition());
+                        topic.queue(record.isUnpartitioned() ? topic.sticky().current(cluster) : record.partition());
                 SendFuture future;
                 synchronized (queue) {
                     throwIfClosed();
                     if (transactions != null) {
                         transactions.maybeAddPartition(queue.partition());
                     }
-                    if (record.goesAnywhere() && !topic.sticky().isCurrent(queue.number())) {
+                    if (record.isUnpartitioned() && !topic.sticky().isCurrent(queue.number())) {
                         continue;
                     }
                     future = tryAppend(queue, record);
-                    if (future == null && record.goesAnywhere() && moveOn(queue, cluster)) {
+                    if (future == null && record.isUnpartitioned() && moveOn(queue, cluster)) {
                         // The previous batch is full and can be sent.
                         due = true;
                         continue;
@@ -126,10 +126,10 @@ final class RecordAccumulator {
     }
 
     /** Counts an appended record for the sticky partitioner. Returns whether its batch is full now. */
-    private static boolean count(PartitionQueue queue, Outgoing record, ClusterMetadata cluster) {
+    private static boolean count(PartitionQueue queue, PendingRecord record, ClusterMetadata cluster) {
         TopicQueues topic = queue.topic();
         boolean full = queue.last().isFull(topic.ratio().estimate());
-        if (record.goesAnywhere()) {
+        if (record.isUnpartitioned()) {
             topic.sticky().onAppended(record.recordSizeUpperBound(), full, cluster);
         }
         return full;
@@ -155,7 +155,7 @@ final class RecordAccumulator {
                                 new CompressionRatio(compression != Compression.NONE)));
     }
 
-    private static SendFuture tryAppend(PartitionQueue queue, Outgoing record) {
+    private static SendFuture tryAppend(PartitionQueue queue, PendingRecord record) {
         ProducerBatch last = queue.last();
         if (last == null) {
             return null;
@@ -171,7 +171,7 @@ final class RecordAccumulator {
         return queue.topic().sticky().maybeMoveOn(queue.last() != null, cluster);
     }
 
-    private SendFuture begin(PartitionQueue queue, Outgoing record, BufferMemory.Lease lease) {
+    private SendFuture begin(PartitionQueue queue, PendingRecord record, BufferMemory.Lease lease) {
         long nowMs = clockMs.getAsLong();
         queue.topic().onUsed(nowMs);
         ProducerBatch batch =
@@ -271,12 +271,12 @@ final class RecordAccumulator {
     }
 
     /** Removes and returns the batches of these partitions that no broker can have written. */
-    List<ProducerBatch> withdrawUnseen(Predicate<TopicPartition> partitions) {
+    List<ProducerBatch> removeUnwritten(Predicate<TopicPartition> partitions) {
         List<ProducerBatch> unseen = new ArrayList<>();
         for (PartitionQueue queue : waitingQueues()) {
             if (partitions.test(queue.partition())) {
                 synchronized (queue) {
-                    unseen.addAll(queue.withdrawUnseen());
+                    unseen.addAll(queue.removeUnwritten());
                 }
             }
         }

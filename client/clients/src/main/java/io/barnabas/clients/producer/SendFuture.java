@@ -10,7 +10,7 @@ final class SendFuture extends CompletableFuture<RecordMetadata> {
     private final int valueSize;
     private final long timestamp;
 
-    SendFuture(Outgoing record) {
+    SendFuture(PendingRecord record) {
         this.callback = record.callback();
         this.keySize = sizeOf(record.key());
         this.valueSize = sizeOf(record.value());

@@ -95,7 +95,7 @@ final class Sender implements Runnable {
     }
 
     private boolean hasMore() {
-        return accumulator.hasIncomplete() || ids != null && ids.endWhatIsOpen();
+        return accumulator.hasIncomplete() || ids != null && ids.abortOpenTransaction();
     }
 
     private void failAll(ApiException failure) {
@@ -168,7 +168,7 @@ final class Sender implements Runnable {
         for (Node node : nodes) {
             ApiException refusal = client.refusal(node);
             if (refusal != null) {
-                List<ProducerBatch> unseen = accumulator.withdrawUnseen(
+                List<ProducerBatch> unseen = accumulator.removeUnwritten(
                         partition -> node.equals(metadata.cluster().leader(partition)));
                 unseen.forEach(batch -> outcomes.fail(batch, refusal));
                 failed |= !unseen.isEmpty();

@@ -36,11 +36,11 @@ final class Transactions implements ProducerIdentityProvider {
         if (fatal != null) {
             List.copyOf(accumulator.incomplete()).forEach(batch -> outcomes.fail(batch, fatal));
         }
-        RuntimeException spoilt = manager.whyGiveUpRecords();
+        RuntimeException spoilt = manager.failureOfUnsentRecords();
         if (spoilt != null && accumulator.hasIncomplete()) {
             // Batches that a broker may have are retried until their outcome is known.
             // They must not be written after the end of the transaction.
-            accumulator.withdrawUnseen(partition -> true).forEach(batch -> outcomes.fail(batch, spoilt));
+            accumulator.removeUnwritten(partition -> true).forEach(batch -> outcomes.fail(batch, spoilt));
         }
         return driver.drive(manager.isCompleting() && nothingInFlight && isQuiet());
     }
@@ -87,7 +87,7 @@ final class Transactions implements ProducerIdentityProvider {
     }
 
     @Override
-    public boolean endWhatIsOpen() {
+    public boolean abortOpenTransaction() {
         if (!manager.hasOngoingTransaction()) {
             return false;
         }

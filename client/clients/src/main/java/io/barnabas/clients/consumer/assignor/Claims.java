@@ -20,42 +20,42 @@ final class Claims {
      * The partitions and the generation that one member reports. Without a report, the generation is -1 and {@code
      * known} is false.
      */
-    record Memory(List<TopicPartition> partitions, int generation, boolean known) {
-        static final Memory NONE = new Memory(List.of(), Subscription.NO_GENERATION, false);
+    record MemberData(List<TopicPartition> partitions, int generation, boolean known) {
+        static final MemberData NONE = new MemberData(List.of(), Subscription.NO_GENERATION, false);
     }
 
     private final Map<String, Subscription> subscriptions;
-    private final Map<String, Memory> memories;
+    private final Map<String, MemberData> memberData;
     private final Map<String, List<TopicPartition>> owned = new HashMap<>();
     private final Set<TopicPartition> disputed = new HashSet<>();
     private final Map<TopicPartition, String> owners = new HashMap<>();
     private int newestGeneration = Subscription.NO_GENERATION;
 
-    private Claims(Map<String, Subscription> subscriptions, Map<String, Memory> memories) {
+    private Claims(Map<String, Subscription> subscriptions, Map<String, MemberData> memberData) {
         this.subscriptions = subscriptions;
-        this.memories = memories;
+        this.memberData = memberData;
     }
 
     /**
      * Settles the claims to partitions that exist.
      *
-     * @param memories by member, in the order in which they are processed
+     * @param memberData by member, in the order in which they are processed
      */
     static Claims of(
             Map<String, Integer> partitionsPerTopic,
             Map<String, Subscription> subscriptions,
-            Map<String, Memory> memories) {
-        Claims claims = new Claims(subscriptions, memories);
-        memories.forEach((member, memory) -> claims.hear(member, memory, partitionsPerTopic));
+            Map<String, MemberData> memberData) {
+        Claims claims = new Claims(subscriptions, memberData);
+        memberData.forEach((member, reported) -> claims.hear(member, reported, partitionsPerTopic));
         return claims;
     }
 
-    private void hear(String member, Memory memory, Map<String, Integer> partitionsPerTopic) {
-        newestGeneration = Math.max(newestGeneration, memory.generation());
+    private void hear(String member, MemberData reported, Map<String, Integer> partitionsPerTopic) {
+        newestGeneration = Math.max(newestGeneration, reported.generation());
         owned.put(member, new ArrayList<>());
-        for (TopicPartition partition : memory.partitions()) {
+        for (TopicPartition partition : reported.partitions()) {
             if (partition.partition() < partitionsPerTopic.getOrDefault(partition.topic(), 0)) {
-                hear(member, memory.generation(), partition);
+                hear(member, reported.generation(), partition);
             }
         }
     }
@@ -92,15 +92,15 @@ final class Claims {
     Map<TopicPartition, String> previousOwners() {
         Map<TopicPartition, String> previous = new HashMap<>();
         Map<TopicPartition, Integer> generations = new HashMap<>();
-        memories.forEach((member, memory) -> {
-            boolean old = memory.known()
-                    ? memory.generation() < newestGeneration
+        memberData.forEach((member, reported) -> {
+            boolean old = reported.known()
+                    ? reported.generation() < newestGeneration
                     : newestGeneration > Subscription.NO_GENERATION;
             if (old) {
-                for (TopicPartition partition : memory.partitions()) {
+                for (TopicPartition partition : reported.partitions()) {
                     Integer before = generations.get(partition);
-                    if (before == null || memory.generation() > before) {
-                        generations.put(partition, memory.generation());
+                    if (before == null || reported.generation() > before) {
+                        generations.put(partition, reported.generation());
                         previous.put(partition, member);
                     }
                 }

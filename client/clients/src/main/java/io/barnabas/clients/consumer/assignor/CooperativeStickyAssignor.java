@@ -41,20 +41,20 @@ public final class CooperativeStickyAssignor implements ConsumerPartitionAssigno
             SortedMap<String, Integer> partitionsPerTopic, SortedMap<String, Subscription> subscriptions) {
         Map<TopicPartition, String> transferring = new HashMap<>();
         Map<String, List<TopicPartition>> shares = StickyAssignor.share(
-                partitionsPerTopic, subscriptions, CooperativeStickyAssignor::memory, transferring);
+                partitionsPerTopic, subscriptions, CooperativeStickyAssignor::reported, transferring);
         transferring.forEach((partition, member) -> shares.get(member).remove(partition));
         return shares;
     }
 
-    private static Claims.Memory memory(Subscription subscription) {
+    private static Claims.MemberData reported(Subscription subscription) {
         List<TopicPartition> owned = subscription.ownedPartitions();
         if (subscription.generationId() >= 0) {
-            return new Claims.Memory(owned, subscription.generationId(), true);
+            return new Claims.MemberData(owned, subscription.generationId(), true);
         }
         ByteBuffer data = subscription.userData();
         if (data == null || data.remaining() < Integer.BYTES) {
-            return new Claims.Memory(owned, Subscription.NO_GENERATION, data != null && data.hasRemaining());
+            return new Claims.MemberData(owned, Subscription.NO_GENERATION, data != null && data.hasRemaining());
         }
-        return new Claims.Memory(owned, data.getInt(data.position()), true);
+        return new Claims.MemberData(owned, data.getInt(data.position()), true);
     }
 }

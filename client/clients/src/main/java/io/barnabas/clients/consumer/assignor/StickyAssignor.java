@@ -67,13 +67,13 @@ public final class StickyAssignor implements ConsumerPartitionAssignor {
     @Override
     public Map<String, List<TopicPartition>> assign(
             SortedMap<String, Integer> partitionsPerTopic, SortedMap<String, Subscription> subscriptions) {
-        return share(partitionsPerTopic, subscriptions, StickyAssignor::memory, new HashMap<>());
+        return share(partitionsPerTopic, subscriptions, StickyAssignor::reported, new HashMap<>());
     }
 
-    private static Claims.Memory memory(Subscription subscription) {
+    private static Claims.MemberData reported(Subscription subscription) {
         ByteBuffer data = subscription.userData();
         if (data == null || !data.hasRemaining()) {
-            return Claims.Memory.NONE;
+            return Claims.MemberData.NONE;
         }
         MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(data.duplicate()));
         try {
@@ -87,16 +87,16 @@ public final class StickyAssignor implements ConsumerPartitionAssignor {
             // The first version of the format had no generation.
             boolean told = reader.remaining() >= Integer.BYTES;
             int generation = told ? reader.readInt("generation") : Subscription.NO_GENERATION;
-            return new Claims.Memory(partitions, generation, told);
+            return new Claims.MemberData(partitions, generation, told);
         } catch (SchemaException e) {
-            return Claims.Memory.NONE;
+            return Claims.MemberData.NONE;
         }
     }
 
     /** Reads a member's previous assignment from its subscription. */
     @FunctionalInterface
-    interface Remembering {
-        Claims.Memory of(Subscription subscription);
+    interface MemberDataReader {
+        Claims.MemberData of(Subscription subscription);
     }
 
     /**
@@ -107,26 +107,26 @@ public final class StickyAssignor implements ConsumerPartitionAssignor {
     static Map<String, List<TopicPartition>> share(
             SortedMap<String, Integer> partitionsPerTopic,
             SortedMap<String, Subscription> subscriptions,
-            Remembering remembering,
+            MemberDataReader dataReader,
             Map<TopicPartition, String> transferring) {
         Map<String, Subscription> members = new HashMap<>();
         subscriptions.forEach(members::put);
-        Map<String, Claims.Memory> memories = new LinkedHashMap<>();
-        members.forEach((member, subscription) -> memories.put(member, remembering.of(subscription)));
+        Map<String, Claims.MemberData> memberData = new LinkedHashMap<>();
+        members.forEach((member, subscription) -> memberData.put(member, dataReader.of(subscription)));
         SortedMap<String, Integer> wanted = new TreeMap<>();
         members.values().forEach(subscription -> subscription.topics().forEach(topic -> {
             if (partitionsPerTopic.getOrDefault(topic, 0) > 0) {
                 wanted.put(topic, partitionsPerTopic.get(topic));
             }
         }));
-        Claims claims = Claims.of(wanted, members, memories);
+        Claims claims = Claims.of(wanted, members, memberData);
         if (allAlike(members)) {
-            EvenShares even = new EvenShares(wanted, claims);
+            SameTopicsAssignment even = new SameTopicsAssignment(wanted, claims);
             Map<String, List<TopicPartition>> shares = even.share();
             transferring.putAll(even.transferring());
             return shares;
         }
-        Map<String, List<TopicPartition>> shares = new UnevenShares(wanted, members, claims).share();
+        Map<String, List<TopicPartition>> shares = new MixedTopicsAssignment(wanted, members, claims).share();
         findTransferring(members, shares, transferring);
         return shares;
     }

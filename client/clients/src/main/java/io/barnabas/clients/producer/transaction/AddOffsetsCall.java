@@ -22,8 +22,8 @@ final class AddOffsetsCall extends TransactionCall {
     }
 
     @Override
-    Turn turn() {
-        return Turn.ADD;
+    Priority priority() {
+        return Priority.ADD;
     }
 
     @Override
@@ -53,7 +53,7 @@ final class AddOffsetsCall extends TransactionCall {
         }
         return switch (error) {
             case UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_ID_MAPPING ->
-                abortableByFreshEpoch(manager().exception(error));
+                abortableByEpochBump(manager().exception(error));
             case GROUP_AUTHORIZATION_FAILED -> abortable(new GroupAuthorizationException(commit.groupId()));
             case INVALID_TXN_STATE -> fatal(manager().exception(error));
             default ->

@@ -35,8 +35,8 @@ final class AddPartitionsCall extends TransactionCall {
     }
 
     @Override
-    Turn turn() {
-        return Turn.ADD;
+    Priority priority() {
+        return Priority.ADD;
     }
 
     @Override
@@ -112,7 +112,7 @@ final class AddPartitionsCall extends TransactionCall {
         return switch (error) {
             case INVALID_TXN_STATE -> fatal(manager().exception(error));
             case UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_ID_MAPPING ->
-                abortableByFreshEpoch(manager().exception(error));
+                abortableByEpochBump(manager().exception(error));
             default -> null;
         };
     }

@@ -10,7 +10,7 @@ final class CallQueue {
 
     void add(TransactionCall call) {
         int at = calls.size();
-        while (at > 0 && calls.get(at - 1).turn().compareTo(call.turn()) > 0) {
+        while (at > 0 && calls.get(at - 1).priority().compareTo(call.priority()) > 0) {
             at--;
         }
         calls.add(at, call);

@@ -27,8 +27,8 @@ final class EndTxnCall extends TransactionCall {
     }
 
     @Override
-    Turn turn() {
-        return Turn.END;
+    Priority priority() {
+        return Priority.END;
     }
 
     @Override
@@ -58,7 +58,7 @@ final class EndTxnCall extends TransactionCall {
         }
         return switch (error) {
             case UNKNOWN_PRODUCER_ID, INVALID_PRODUCER_ID_MAPPING ->
-                abortableByFreshEpoch(manager().exception(error));
+                abortableByEpochBump(manager().exception(error));
             case INVALID_TXN_STATE -> fatal(manager().exception(error));
             default -> fatal(manager().exception(error, "Unhandled error in EndTxnResponse: " + error.message()));
         };

@@ -25,8 +25,8 @@ final class InitProducerIdCall extends TransactionCall {
     }
 
     @Override
-    Turn turn() {
-        return present == null ? Turn.INIT : Turn.END;
+    Priority priority() {
+        return present == null ? Priority.INIT : Priority.END;
     }
 
     @Override

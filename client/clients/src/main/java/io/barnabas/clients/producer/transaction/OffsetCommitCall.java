@@ -47,8 +47,8 @@ final class OffsetCommitCall extends TransactionCall {
     }
 
     @Override
-    Turn turn() {
-        return Turn.ADD;
+    Priority priority() {
+        return Priority.ADD;
     }
 
     @Override

@@ -19,7 +19,7 @@ abstract class TransactionCall {
     }
 
     /** The priority of a call. Calls are sent in this order, regardless of when they were created. */
-    enum Turn {
+    enum Priority {
         INIT,
         ADD,
         END
@@ -39,7 +39,7 @@ abstract class TransactionCall {
 
     abstract ApiKeys api();
 
-    abstract Turn turn();
+    abstract Priority priority();
 
     /** The newest version to use. */
     short newestVersion() {
@@ -118,7 +118,7 @@ abstract class TransactionCall {
     /**
      * Handles a producer that the coordinator no longer knows. An epoch bump recovers it, if the broker supports that (KIP-360).
      */
-    final Verdict abortableByFreshEpoch(RuntimeException failure) {
+    final Verdict abortableByEpochBump(RuntimeException failure) {
         manager.onLostIdentity(failure);
         onGivenUp(failure);
         return Verdict.DONE;

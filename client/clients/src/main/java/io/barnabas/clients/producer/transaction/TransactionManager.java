@@ -38,8 +38,8 @@ public final class TransactionManager {
     /** Whether the coordinator knows the transaction. */
     private boolean started;
 
-    private boolean freshEpochNeeded;
-    private boolean freshEpochsToBeHad = true;
+    private boolean epochBumpNeeded;
+    private boolean supportsEpochBump = true;
 
     /** @param timeoutMs after which the coordinator aborts a transaction, in ms */
     public TransactionManager(String transactionalId, int timeoutMs, ClientLogger log) {
@@ -118,7 +118,7 @@ public final class TransactionManager {
         PendingOperation operation = pend(commit ? "commitTransaction" : "abortTransaction", "EndTxn(" + commit + ")");
         if (lastError instanceof ApiException cause && cause.error() == Errors.INVALID_PRODUCER_ID_MAPPING) {
             // A coordinator that does not know the producer has no transaction to end.
-            requestFreshEpoch(operation);
+            requestEpochBump(operation);
         } else {
             calls.add(new EndTxnCall(this, commit, operation));
         }
@@ -217,7 +217,7 @@ public final class TransactionManager {
             if (partitions.hasFresh()) {
                 calls.add(new AddPartitionsCall(this, partitions.takeFresh()));
             }
-        } else if (isSpoilt()) {
+        } else if (isFailedOrAborting()) {
             giveUpCalls();
         }
         TransactionCall next = calls.first();
@@ -237,7 +237,7 @@ public final class TransactionManager {
     }
 
     /** Whether the transaction has failed or is being aborted, so that its outstanding requests are useless. */
-    private boolean isSpoilt() {
+    private boolean isFailedOrAborting() {
         return state == TransactionState.ABORTABLE_ERROR
                 || state == TransactionState.FATAL_ERROR
                 || state == TransactionState.ABORTING_TRANSACTION;
@@ -251,7 +251,7 @@ public final class TransactionManager {
         boolean aborting = state == TransactionState.ABORTING_TRANSACTION;
         boolean fatal = state == TransactionState.FATAL_ERROR;
         calls.giveUp(
-                call -> fatal || !call.isInDoubt() && !(aborting && call.turn() != TransactionCall.Turn.ADD),
+                call -> fatal || !call.isInDoubt() && !(aborting && call.priority() != TransactionCall.Priority.ADD),
                 lastError == null ? new TransactionAbortedException() : lastError);
     }
 
@@ -270,8 +270,8 @@ public final class TransactionManager {
     }
 
     /** The exception with which unsent records must fail; null if they can still be sent. */
-    public synchronized RuntimeException whyGiveUpRecords() {
-        if (!isSpoilt()) {
+    public synchronized RuntimeException failureOfUnsentRecords() {
+        if (!isFailedOrAborting()) {
             return null;
         }
         return lastError == null ? new TransactionAbortedException() : lastError;
@@ -315,11 +315,11 @@ public final class TransactionManager {
 
     /** Handles lost sequence numbers, or a producer that the coordinator no longer knows. Only an epoch bump can recover. */
     public synchronized void onLostIdentity(RuntimeException failure) {
-        if (!freshEpochsToBeHad) {
+        if (!supportsEpochBump) {
             onFatalError(failure);
             return;
         }
-        freshEpochNeeded = true;
+        epochBumpNeeded = true;
         onAbortableError(failure);
     }
 
@@ -329,7 +329,7 @@ public final class TransactionManager {
             return;
         }
         log.info(LOGGER, "Transiting to abortable error state due to " + failure);
-        freshEpochNeeded |= state == TransactionState.INITIALIZING;
+        epochBumpNeeded |= state == TransactionState.INITIALIZING;
         transitionTo(TransactionState.ABORTABLE_ERROR);
         lastError = failure;
     }
@@ -385,7 +385,7 @@ public final class TransactionManager {
 
     /** Records whether the transaction coordinator supports epoch bumps (KIP-360). */
     synchronized void onCoordinator(boolean raisesEpochs) {
-        freshEpochsToBeHad = raisesEpochs;
+        supportsEpochBump = raisesEpochs;
     }
 
     synchronized void onIdentity(ProducerIdentity given) {
@@ -417,8 +417,8 @@ public final class TransactionManager {
         if (!isCompleting()) {
             return;
         }
-        if (freshEpochNeeded) {
-            requestFreshEpoch(operation);
+        if (epochBumpNeeded) {
+            requestEpochBump(operation);
             return;
         }
         clear();
@@ -426,7 +426,7 @@ public final class TransactionManager {
         operation.complete();
     }
 
-    private void requestFreshEpoch(PendingOperation operation) {
+    private void requestEpochBump(PendingOperation operation) {
         clear();
         transitionTo(TransactionState.INITIALIZING);
         calls.add(new InitProducerIdCall(this, identity, operation));
@@ -435,7 +435,7 @@ public final class TransactionManager {
     private void clear() {
         lastError = null;
         started = false;
-        freshEpochNeeded = false;
+        epochBumpNeeded = false;
         partitions.clear();
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Guards the consumer against concurrent use. A second application thread gets an exception. A lock keeps the heartbeat thread out during a
  * call, except while the call runs the application's code.
  */
-final class Access {
+final class ConsumerLock {
     private static final long NOBODY = -1;
 
     private final AtomicLong owner = new AtomicLong(NOBODY);

@@ -18,7 +18,7 @@ import java.util.SortedMap;
  * Sticky assignment for members with the same subscription. Each member keeps its partitions up to an equal share. The
  * rest goes to members with fewer. The numbers of partitions differ by at most one.
  */
-final class EvenShares {
+final class SameTopicsAssignment {
     private static final Comparator<TopicPartition> BY_NUMBER =
             Comparator.comparingInt(TopicPartition::partition).thenComparing(TopicPartition::topic);
 
@@ -35,7 +35,7 @@ final class EvenShares {
     private final List<String> belowLeast = new ArrayList<>();
     private final List<String> atLeast = new ArrayList<>();
 
-    EvenShares(SortedMap<String, Integer> partitionsPerTopic, Claims claims) {
+    SameTopicsAssignment(SortedMap<String, Integer> partitionsPerTopic, Claims claims) {
         this.partitionsPerTopic = partitionsPerTopic;
         this.claims = claims;
         int members = claims.owned().size();

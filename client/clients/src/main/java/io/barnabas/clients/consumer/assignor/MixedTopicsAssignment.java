@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * Sticky assignment for members with different subscriptions. Each member keeps its partitions, and the rest goes to
  * the members with the fewest. Then single partitions move for as long as that improves the balance.
  */
-final class UnevenShares {
+final class MixedTopicsAssignment {
     private final SortedMap<String, Integer> partitionsPerTopic;
     private final Map<String, Subscription> subscriptions;
     private final Map<TopicPartition, String> previousOwners;
@@ -27,7 +27,7 @@ final class UnevenShares {
     private final Movements movements = new Movements();
     private boolean someGaveUp;
 
-    UnevenShares(
+    MixedTopicsAssignment(
             SortedMap<String, Integer> partitionsPerTopic, Map<String, Subscription> subscriptions, Claims claims) {
         this.partitionsPerTopic = partitionsPerTopic;
         this.subscriptions = subscriptions;

@@ -10,24 +10,24 @@ import org.slf4j.LoggerFactory;
  * Keeps Netty's buffers from loading the logging backend before there is something to log. Loading it takes longer than
  * most commands need for their whole work.
  */
-public final class LateNettyLogging extends InternalLoggerFactory {
-    private LateNettyLogging() {}
+public final class LazyNettyLogging extends InternalLoggerFactory {
+    private LazyNettyLogging() {}
 
     /** Installs this factory for the whole process. Call it before the first message is written, and not from a library. */
     public static void install() {
-        setDefaultFactory(new LateNettyLogging());
+        setDefaultFactory(new LazyNettyLogging());
     }
 
     @Override
     protected InternalLogger newInstance(String name) {
-        return new LateLogger(name);
+        return new LazyLogger(name);
     }
 
     /** Ignores levels below WARN, so Netty does not even build its debug texts. */
-    private static final class LateLogger extends AbstractInternalLogger {
+    private static final class LazyLogger extends AbstractInternalLogger {
         private static final long serialVersionUID = 1L;
 
-        LateLogger(String name) {
+        LazyLogger(String name) {
             super(name);
         }
 

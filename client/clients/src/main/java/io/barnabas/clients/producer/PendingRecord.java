@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
  * @param callback null for none
  * @param sizeUpperBound its largest possible size in a batch of its own, in bytes
  */
-record Outgoing(
+record PendingRecord(
         String topic,
         int partition,
         long timestamp,
@@ -50,7 +50,7 @@ record Outgoing(
     }
 
     /** Whether the producer may choose any partition. */
-    boolean goesAnywhere() {
+    boolean isUnpartitioned() {
         return partition < 0;
     }
 }

@@ -9,7 +9,7 @@ import io.barnabas.common.protocol.RequestHeader;
  * @param header as sent
  * @param deadlineMs when waiting for the answer ends, on the client's clock
  */
-record InFlight(ClientRequest request, RequestHeader header, long deadlineMs) {
+record InFlightRequest(ClientRequest request, RequestHeader header, long deadlineMs) {
 
     boolean isInternal() {
         return request == null;

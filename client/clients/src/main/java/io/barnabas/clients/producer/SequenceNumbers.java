@@ -20,7 +20,7 @@ import io.barnabas.common.record.Sequences;
  *
  * Guarded by its {@link PartitionQueue}.
  */
-final class Numbering {
+final class SequenceNumbers {
     private static final int MAX_WITHOUT_OUTCOME = 5;
 
     private long producerId = RecordBatch.NO_PRODUCER_ID;
@@ -35,7 +35,7 @@ final class Numbering {
      * @param inFlight the number of the partition's batches in flight
      * @param withoutOutcome the number of batches with a sequence number and no outcome, in flight or waiting
      */
-    boolean mayGo(ProducerBatch head, int inFlight, int withoutOutcome) {
+    boolean maySend(ProducerBatch head, int inFlight, int withoutOutcome) {
         if (restart) {
             return inFlight == 0 && head.mayBeWritten();
         }
@@ -48,7 +48,7 @@ final class Numbering {
     /**
      * Numbers a batch that is sent for the first time.
      *
-     * @param withoutOutcome see {@link #mayGo}; while there are such batches, new ones keep their producer identity
+     * @param withoutOutcome see {@link #maySend}; while there are such batches, new ones keep their producer identity
      */
     void number(ProducerBatch batch, ProducerIdentity identity, int withoutOutcome) {
         if (withoutOutcome == 0 && (producerId != identity.id() || producerEpoch != identity.epoch())) {

@@ -8,7 +8,7 @@ import io.barnabas.common.protocol.Errors;
 import java.util.function.LongSupplier;
 
 /** Blocks a sending thread until the metadata of the record's topic is available. */
-final class TopicWait {
+final class MetadataWait {
     private final Metadata metadata;
     private final long maxBlockMs;
     private final LongSupplier clockMs;
@@ -19,7 +19,7 @@ final class TopicWait {
      * @param clockMs monotonic milliseconds
      * @param wakeup makes the producer's thread check which metadata is needed
      */
-    TopicWait(Metadata metadata, long maxBlockMs, LongSupplier clockMs, Runnable wakeup) {
+    MetadataWait(Metadata metadata, long maxBlockMs, LongSupplier clockMs, Runnable wakeup) {
         this.metadata = metadata;
         this.maxBlockMs = maxBlockMs;
         this.clockMs = clockMs;

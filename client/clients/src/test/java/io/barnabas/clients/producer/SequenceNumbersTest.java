@@ -11,7 +11,7 @@ import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Header;
 import org.junit.jupiter.api.Test;
 
-class NumberingTest {
+class SequenceNumbersTest {
     private static final ProducerIdentity FIRST = new ProducerIdentity(7, (short) 0);
     private static final ProducerIdentity SECOND = new ProducerIdentity(7, (short) 1);
 
@@ -23,7 +23,7 @@ class NumberingTest {
         ProducerBatch batch =
                 new ProducerBatch(queue, Compression.NONE, 10_000, new BufferMemory.Lease(new byte[10_000], 10_000), 0);
         for (int i = 0; i < records; i++) {
-            batch.tryAppend(new Outgoing("t", 0, 1, null, new byte[10], new Header[0], null, 100), 1.0);
+            batch.tryAppend(new PendingRecord("t", 0, 1, null, new byte[10], new Header[0], null, 100), 1.0);
         }
         queue.add(batch);
         return batch;
