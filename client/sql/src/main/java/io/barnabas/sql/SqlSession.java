@@ -54,9 +54,9 @@ final class SqlSession implements AutoCloseable {
      * The idle timeout of an empty partition for interim results. It is short, because late records still change them, unlike final
      * results.
      */
-    private static final Duration EMPTY_FOR_INTERIM = Duration.ofMillis(200);
+    private static final Duration INTERIM_IDLE_TIMEOUT = Duration.ofMillis(200);
 
-    private static final Duration EMPTY_FOR_FINAL = Duration.ofSeconds(5);
+    private static final Duration FINAL_IDLE_TIMEOUT = Duration.ofSeconds(5);
 
     private final TopicCatalog catalog;
     private final StreamExecutionEnvironment streams;
@@ -93,7 +93,7 @@ final class SqlSession implements AutoCloseable {
                 new Registry(client, Duration.ofSeconds(options.registryWaitSeconds), options.hasRegistry()),
                 options.latest ? ConnectorSettings.Start.LATEST : ConnectorSettings.Start.BEGINNING,
                 options.untilNow,
-                EMPTY_FOR_FINAL);
+                FINAL_IDLE_TIMEOUT);
         catalog = new TopicCatalog(new KafkaTopics(client), settings, Duration.ofSeconds(options.maxDelaySeconds));
         Configuration configuration = FlinkSettings.of(options);
         streams = StreamExecutionEnvironment.getExecutionEnvironment(configuration);
@@ -151,7 +151,7 @@ final class SqlSession implements AutoCloseable {
             return executeForFinalResults(statement);
         }
         try {
-            catalog.setEmptyFor(EMPTY_FOR_INTERIM);
+            catalog.setIdleTimeout(INTERIM_IDLE_TIMEOUT);
             environment.getConfig().setPlannerConfig(interimResults);
             return environment.executeSql(statement);
         } catch (TableException e) {
@@ -182,7 +182,7 @@ final class SqlSession implements AutoCloseable {
     }
 
     private TableResult executeForFinalResults(String statement) {
-        catalog.setEmptyFor(EMPTY_FOR_FINAL);
+        catalog.setIdleTimeout(FINAL_IDLE_TIMEOUT);
         environment.getConfig().setPlannerConfig(finalResults);
         return job != null && Kind.of(statement) == Kind.INSERT
                 ? executeInJob(statement)

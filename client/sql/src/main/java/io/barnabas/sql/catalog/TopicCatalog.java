@@ -73,7 +73,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
     }
 
     /** Sets the idle timeout for the next statements: how long an empty partition holds back the watermark. */
-    public void setEmptyFor(Duration time) {
+    public void setIdleTimeout(Duration time) {
         settings = settings.withEmptyFor(time);
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param client settings of Kafka's clients, with the bootstrap servers
  * @param start where queries begin to read
  * @param bounded whether queries end at the records that are the last when they start
- * @param emptyFor how long a partition without records holds back the time of the others. Interim results need only a short time.
+ * @param idleTimeout how long a partition without records holds back the time of the others. Interim results need only a short time.
  * @param job null unless the statement is an INSERT of a named job
  */
 public record ConnectorSettings(
@@ -18,7 +18,7 @@ public record ConnectorSettings(
         Registry registry,
         Start start,
         boolean bounded,
-        Duration emptyFor,
+        Duration idleTimeout,
         JobSettings job) {
     public enum Start {
         BEGINNING,
@@ -30,12 +30,12 @@ public record ConnectorSettings(
     }
 
     public ConnectorSettings(
-            Map<String, String> client, Registry registry, Start start, boolean bounded, Duration emptyFor) {
-        this(client, registry, start, bounded, emptyFor, null);
+            Map<String, String> client, Registry registry, Start start, boolean bounded, Duration idleTimeout) {
+        this(client, registry, start, bounded, idleTimeout, null);
     }
 
     public ConnectorSettings withJob(JobSettings insert) {
-        return new ConnectorSettings(client, registry, start, bounded, emptyFor, insert);
+        return new ConnectorSettings(client, registry, start, bounded, idleTimeout, insert);
     }
 
     public ConnectorSettings withEmptyFor(Duration time) {

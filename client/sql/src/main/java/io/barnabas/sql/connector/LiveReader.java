@@ -31,24 +31,24 @@ final class LiveReader
         extends SingleThreadMultiplexSourceReaderBase<
                 ConsumerRecord<byte[], byte[]>, RowData, KafkaPartitionSplit, LiveReader.Partition> {
     private final WatermarkGeneratorSupplier<RowData> watermarks;
-    private final Duration emptyFor;
+    private final Duration idleTimeout;
     private final Set<String> splitIds = new HashSet<>();
     /** Whether this task has waited long enough for partitions. A cluster can have more tasks than partitions. */
     private volatile boolean mayBeIdle;
 
-    record Partition(KafkaPartitionSplitState offset, QuietWatermarks time) {}
+    record Partition(KafkaPartitionSplitState offset, PartitionWatermarks time) {}
 
     LiveReader(
             Map<String, String> client,
             RecordReader rows,
             WatermarkGeneratorSupplier<RowData> watermarks,
-            Duration emptyFor,
+            Duration idleTimeout,
             SourceReaderContext context) {
         super(() -> new PartitionFetcher(client), new Emitter(rows), new Configuration(), context);
         this.watermarks = watermarks;
-        this.emptyFor = emptyFor;
+        this.idleTimeout = idleTimeout;
         if (context.currentParallelism() > 1) {
-            CompletableFuture.delayedExecutor(emptyFor.toMillis(), TimeUnit.MILLISECONDS)
+            CompletableFuture.delayedExecutor(idleTimeout.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(() -> {
                         mayBeIdle = true;
                         splitFetcherManager.getQueue().notifyAvailable();
@@ -118,9 +118,9 @@ final class LiveReader
         };
         return new Partition(
                 new KafkaPartitionSplitState(split),
-                new QuietWatermarks(
+                new PartitionWatermarks(
                         watermarks.createWatermarkGenerator(generatorContext),
-                        emptyFor,
+                        idleTimeout,
                         TimedSplit.watermark(split),
                         InstantSource.system()));
     }

@@ -22,12 +22,12 @@ record LiveSource(
         Map<String, String> client,
         RecordReader rows,
         WatermarkStrategy<RowData> watermarks,
-        Duration emptyFor)
+        Duration idleTimeout)
         implements Source<RowData, KafkaPartitionSplit, KafkaSourceEnumState> {
     @Override
     public SourceReader<RowData, KafkaPartitionSplit> createReader(SourceReaderContext context) {
         rows.open(context.metricGroup().addGroup("deserializer"));
-        return new LiveReader(client, rows, watermarks, emptyFor, context);
+        return new LiveReader(client, rows, watermarks, idleTimeout, context);
     }
 
     @Override

@@ -78,7 +78,7 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
                 }
                 // The reader emits the watermarks.
                 return environment.fromSource(
-                        new LiveSource(source(reader), consumerSettings(), reader, watermarks, settings.emptyFor()),
+                        new LiveSource(source(reader), consumerSettings(), reader, watermarks, settings.idleTimeout()),
                         WatermarkStrategy.<RowData>noWatermarks().withTimestampAssigner(watermarks),
                         topic,
                         reader.getProducedType());

@@ -12,7 +12,7 @@ import org.apache.flink.table.data.RowData;
  * record with the wall clock, so that windows end without further records. A partition that has been empty for a while is idle, and does
  * not hold back the others.
  */
-final class QuietWatermarks implements WatermarkOutput {
+final class PartitionWatermarks implements WatermarkOutput {
     /** A longer time between two reports is an outage: of the broker, of the registry or of this process. */
     private static final long MAX_STEP_MS = 1000;
     /** Twice the time after which a Java producer gives up a connection without responses. */
@@ -32,12 +32,12 @@ final class QuietWatermarks implements WatermarkOutput {
     private long recordTime = Long.MIN_VALUE;
 
     /**
-     * @param emptyFor how long a partition holds back the others until its first record
+     * @param idleTimeout how long a partition holds back the others until its first record
      * @param restoredTime the {@link #watermark} of an earlier run, or {@link Long#MIN_VALUE}
      */
-    QuietWatermarks(WatermarkGenerator<RowData> records, Duration emptyFor, long restoredTime, InstantSource clock) {
+    PartitionWatermarks(WatermarkGenerator<RowData> records, Duration idleTimeout, long restoredTime, InstantSource clock) {
         this.records = records;
-        this.emptyForMs = emptyFor.toMillis();
+        this.emptyForMs = idleTimeout.toMillis();
         this.restoredTime = restoredTime;
         this.clock = clock;
         this.reportedMs = clock.millis();

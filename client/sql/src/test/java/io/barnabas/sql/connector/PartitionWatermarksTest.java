@@ -13,7 +13,7 @@ import org.apache.flink.api.common.eventtime.WatermarkOutput;
 import org.apache.flink.table.data.RowData;
 import org.junit.jupiter.api.Test;
 
-class QuietWatermarksTest {
+class PartitionWatermarksTest {
     private static final Duration EMPTY_FOR = Duration.ofSeconds(5);
 
     private long nowMs = 1_000_000;
@@ -34,11 +34,11 @@ class QuietWatermarksTest {
             emitted.add("active");
         }
     };
-    private QuietWatermarks watermarks = restored(Long.MIN_VALUE);
+    private PartitionWatermarks watermarks = restored(Long.MIN_VALUE);
 
     /** The watermark is the time of the newest record. */
-    private QuietWatermarks restored(long time) {
-        return new QuietWatermarks(
+    private PartitionWatermarks restored(long time) {
+        return new PartitionWatermarks(
                 new WatermarkGenerator<>() {
                     private long newest = Long.MIN_VALUE;
 
