@@ -149,7 +149,8 @@ public final class BackupCommand extends OfflineTool {
         }
         out.println("Wrote " + count(plan.znodes().size(), "znode") + ". Next steps:");
         out.println("  1. Repair users and ACLs, if the cluster has them.");
-        out.println("  2. Start the brokers " + RestorePlan.ids(evidence.inventories().keySet())
+        out.println("  2. Start the brokers "
+                + RestorePlan.ids(evidence.inventories().keySet())
                 + ", and run kafka-doctor.sh. A partition waits for all brokers that have its log.");
         out.println(
                 "  3. Check the topics' settings: zookeeper-backup.sh --zookeeper " + options.zooKeeper + " --confirm");
@@ -167,8 +168,9 @@ public final class BackupCommand extends OfflineTool {
                 + (evidence.backup().exists()
                         ? Evidence.time(evidence.backup().header().takenMs())
                         : "none"));
-        out.println("Inventories: brokers " + RestorePlan.ids(evidence.inventories().keySet())
-                + (evidence.lost().isEmpty() ? "" : " (lost: " + RestorePlan.ids(evidence.lost()) + ")"));
+        out.println(
+                "Inventories: brokers " + RestorePlan.ids(evidence.inventories().keySet())
+                        + (evidence.lost().isEmpty() ? "" : " (lost: " + RestorePlan.ids(evidence.lost()) + ")"));
         out.println("Plan:        " + count(topics, "topic") + " with " + count(partitions, "partition")
                 + ". Leader epochs and producer ids jump far ahead.");
         for (RestorePlan.Finding kind : RestorePlan.Finding.values()) {

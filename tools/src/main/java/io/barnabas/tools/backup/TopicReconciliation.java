@@ -237,10 +237,13 @@ final class TopicReconciliation {
                 .distinct()
                 .toList();
         if (before.isBeingReassigned()) {
-            plan.note(NOT_REPEATED, "The move of " + partition + " to " + RestorePlan.ids(before.targetReplicas()) + ".");
+            plan.note(
+                    NOT_REPEATED, "The move of " + partition + " to " + RestorePlan.ids(before.targetReplicas()) + ".");
         }
         if (!before.replicas().isEmpty() && !Set.copyOf(brokers).equals(Set.copyOf(before.replicas()))) {
-            plan.note(MOVED, partition + ": " + RestorePlan.ids(brokers) + " instead of " + RestorePlan.ids(before.replicas()));
+            plan.note(
+                    MOVED,
+                    partition + ": " + RestorePlan.ids(brokers) + " instead of " + RestorePlan.ids(before.replicas()));
         }
         LogEnd best = LogEnd.mostComplete(ends).orElseThrow();
         List<Integer> candidates = brokers.stream().filter(holders::contains).toList();

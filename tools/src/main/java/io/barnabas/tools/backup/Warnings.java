@@ -36,10 +36,11 @@ final class Warnings {
         }
         List<Integer> open = brokers(evidence, settings -> settings.hasAuthorizer() && settings.allowEveryone());
         if (!open.isEmpty()) {
-            warnings.add("allow.everyone.if.no.acl.found=true on brokers " + RestorePlan.ids(open) + ": EVERY USER MAY READ,"
-                    + " WRITE AND DELETE "
-                    + (isRestore ? "each topic and group that has no ACL in the backup." : "everything.")
-                    + " Add the ACLs before clients can connect.");
+            warnings.add(
+                    "allow.everyone.if.no.acl.found=true on brokers " + RestorePlan.ids(open) + ": EVERY USER MAY READ,"
+                            + " WRITE AND DELETE "
+                            + (isRestore ? "each topic and group that has no ACL in the backup." : "everything.")
+                            + " Add the ACLs before clients can connect.");
         } else if (!isRestore
                 && !brokers(evidence, Inventory.Settings::hasAuthorizer).isEmpty()) {
             warnings.add(

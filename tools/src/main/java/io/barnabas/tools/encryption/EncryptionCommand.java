@@ -196,7 +196,8 @@ public final class EncryptionCommand extends AdminTool {
                 "Apache Kafka cannot open the log directories of these brokers yet. Keep the master key, and run this again.");
     }
 
-    private int rotate(Admin admin, EncryptionSurvey before) throws IOException, ExecutionException, InterruptedException {
+    private int rotate(Admin admin, EncryptionSurvey before)
+            throws IOException, ExecutionException, InterruptedException {
         String added = options.keyFile == null ? null : KeyFile.addKey(Path.of(options.keyFile));
         if (added != null) {
             out.println("Added the master key " + added + " to " + options.keyFile

@@ -97,7 +97,9 @@ final class BrokerDirectories {
             checkDirectory(meta, epoch, lost.contains(brokerId));
         }
         List<Topic> topics = cluster.topics();
-        topics.stream().filter(topic -> topic.id().isEmpty()).forEach(topic -> ExportPreconditions.addOfTopic(plan, topic, lost));
+        topics.stream()
+                .filter(topic -> topic.id().isEmpty())
+                .forEach(topic -> ExportPreconditions.addOfTopic(plan, topic, lost));
         Map<ConfigEntity, Map<String, String>> configs = cluster.topicAndBrokerConfigs();
         LogCheck logs = new LogCheck(plan, brokerId, topics, configs, lost);
         logs.check(metas.stream().map(MetaFile::dir).toList());

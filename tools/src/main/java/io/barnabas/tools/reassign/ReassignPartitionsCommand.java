@@ -47,7 +47,8 @@ public final class ReassignPartitionsCommand extends AdminTool {
     public Integer call() throws IOException, ExecutionException, InterruptedException {
         options.check(given());
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
-            Reassignment reassignment = new Reassignment(admin, out, new ReplicaLogDirMoves(admin, out, System::nanoTime));
+            Reassignment reassignment =
+                    new Reassignment(admin, out, new ReplicaLogDirMoves(admin, out, System::nanoTime));
             if (options.generate) {
                 new AssignmentGenerator(admin, out, new Random()::nextInt)
                         .generate(content(options.topicsFile), options.brokers, !options.ignoreRacks);

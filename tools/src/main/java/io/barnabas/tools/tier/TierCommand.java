@@ -148,7 +148,8 @@ public final class TierCommand extends AdminTool {
         return report.hasProblems() ? PROBLEMS : SUCCESS;
     }
 
-    private StoreSurvey.Action action(StoreWorkers store, TierReport report, TierCluster cluster, TopicDescription target) {
+    private StoreSurvey.Action action(
+            StoreWorkers store, TierReport report, TierCluster cluster, TopicDescription target) {
         long nowMs = System.currentTimeMillis();
         boolean isNamed = options.topicId != null;
         if (options.verify) {

@@ -35,7 +35,8 @@ final class PartitionWatermarks implements WatermarkOutput {
      * @param idleTimeout how long a partition holds back the others until its first record
      * @param restoredTime the {@link #watermark} of an earlier run, or {@link Long#MIN_VALUE}
      */
-    PartitionWatermarks(WatermarkGenerator<RowData> records, Duration idleTimeout, long restoredTime, InstantSource clock) {
+    PartitionWatermarks(
+            WatermarkGenerator<RowData> records, Duration idleTimeout, long restoredTime, InstantSource clock) {
         this.records = records;
         this.emptyForMs = idleTimeout.toMillis();
         this.restoredTime = restoredTime;

@@ -371,8 +371,8 @@ final class ActiveBalancer {
                     Errors.REQUEST_TIMED_OUT,
                     "Other previews are waiting for the balancer. Try again in some seconds.");
         } else {
-            CompletableFuture<ClusterSurvey> surveyed =
-                    rates.measure().thenCompose(logDirs -> ClusterSurvey.take(parts, logDirs, rates, runner, next.drained()));
+            CompletableFuture<ClusterSurvey> surveyed = rates.measure()
+                    .thenCompose(logDirs -> ClusterSurvey.take(parts, logDirs, rates, runner, next.drained()));
             dryRuns++;
             response = surveyed.whenComplete((survey, thrown) -> dryRuns--).thenCompose(survey -> {
                 if (request.drain() != OrderChanges.NO_BROKER) {

@@ -1,7 +1,7 @@
 package io.barnabas.feature.encryption;
 
-import static java.util.Objects.requireNonNull;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.KeyWrap;

@@ -79,6 +79,9 @@ final class CachedChunk {
         if (priority == ReadPriority.NOW && !isDemanded) {
             return true;
         }
-        return idleMs >= ((priority == ReadPriority.NOW ? servedBytes > 0 || isRetired : isServedToEnd) ? HAND_OVER_MS : RETURN_MS);
+        return idleMs
+                >= ((priority == ReadPriority.NOW ? servedBytes > 0 || isRetired : isServedToEnd)
+                        ? HAND_OVER_MS
+                        : RETURN_MS);
     }
 }

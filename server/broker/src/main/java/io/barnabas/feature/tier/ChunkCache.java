@@ -160,7 +160,8 @@ final class ChunkCache {
         CacheDir dir = dir(logDir);
         boolean startsNow = waiting.isEmpty() && mayStart(priority) && makeRoom(dir, range.sizeBytes(), priority);
         if (!startsNow
-                && (priority == ReadPriority.AHEAD || waiting.size() >= config.get().get(REMOTE_LOG_READER_MAX_PENDING_TASKS))) {
+                && (priority == ReadPriority.AHEAD
+                        || waiting.size() >= config.get().get(REMOTE_LOG_READER_MAX_PENDING_TASKS))) {
             return null;
         }
         CachedChunk entry = new CachedChunk(range, dir, logDir.path().resolve(".tier-cache-" + nextFileNumber++));

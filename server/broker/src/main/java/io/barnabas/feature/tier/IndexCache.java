@@ -76,7 +76,8 @@ final class IndexCache {
      * @throws ApiException if the lookup has just failed
      */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    <V extends Value> @Nullable V poll(Record key, TieredLog log, ReadPriority priority, Supplier<CompletableFuture<V>> lookup) {
+    <V extends Value> @Nullable V poll(
+            Record key, TieredLog log, ReadPriority priority, Supplier<CompletableFuture<V>> lookup) {
         synchronized (this) {
             Entry entry = done.get(key);
             long nowMs = loop.nowMs();

@@ -81,7 +81,8 @@ final class RemoteAborts {
         }
     }
 
-    private static @Nullable Found inSegment(RemoteLog remote, Chunk chunk, RemoteSegment segment, ReadPriority priority) {
+    private static @Nullable Found inSegment(
+            RemoteLog remote, Chunk chunk, RemoteSegment segment, ReadPriority priority) {
         return remote.lookUp(new InSegment(chunk.range().key(), segment.id()), segment, priority, store -> {
             Found indexed = Boolean.TRUE.equals(segment.txnIndexEmpty())
                     ? new Found(List.of(), -1)
@@ -139,7 +140,8 @@ final class RemoteAborts {
     }
 
     /** If retention deletes a segment during the search, the local start offset changes, and with it the key of the result. */
-    private @Nullable Found inLocalLog(RemoteLog remote, Chunk chunk, long localStart, long endOffset, ReadPriority priority) {
+    private @Nullable Found inLocalLog(
+            RemoteLog remote, Chunk chunk, long localStart, long endOffset, ReadPriority priority) {
         TieredLog log = remote.log();
         if (log.hasGaps()) {
             throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "Segments of " + log.topicPartition() + " are missing");

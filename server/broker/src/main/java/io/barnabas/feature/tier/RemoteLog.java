@@ -203,7 +203,8 @@ final class RemoteLog {
         return poll(key, priority, () -> services.store().submit(segment, 0, call));
     }
 
-    <V extends IndexCache.Value> @Nullable V poll(Record key, ReadPriority priority, Supplier<CompletableFuture<V>> lookup) {
+    <V extends IndexCache.Value> @Nullable V poll(
+            Record key, ReadPriority priority, Supplier<CompletableFuture<V>> lookup) {
         return services.indexes().poll(key, log, priority, lookup);
     }
 }

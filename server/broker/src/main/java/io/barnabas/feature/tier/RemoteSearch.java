@@ -111,7 +111,8 @@ final class RemoteSearch {
         Older older = segment.sizeBytes() <= services.chunkBytes()
                 ? new Older(-1)
                 : remote.lookUp(indexKey, segment, ReadPriority.NOW, store -> searchIndex(store, segment));
-        RemoteLog.Place place = older == null ? null : remote.locate(Math.max(nextOffset, older.offset()), ReadPriority.NOW);
+        RemoteLog.Place place =
+                older == null ? null : remote.locate(Math.max(nextOffset, older.offset()), ReadPriority.NOW);
         if (older == null || place == null) {
             return null;
         }

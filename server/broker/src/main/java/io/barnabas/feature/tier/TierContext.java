@@ -57,7 +57,8 @@ record TierContext(
 
     /** Returns as many turns as a pool of the store has threads. */
     AsyncSemaphore turns(ConfigKey<Integer> poolSize) {
-        return new AsyncSemaphore(loop, setting(setting(poolSize) > 0 ? poolSize : REMOTE_LOG_MANAGER_THREAD_POOL_SIZE));
+        return new AsyncSemaphore(
+                loop, setting(setting(poolSize) > 0 ? poolSize : REMOTE_LOG_MANAGER_THREAD_POOL_SIZE));
     }
 
     /** Writes the next state of a segment to the metadata. See {@link TierMetadata#write}. */

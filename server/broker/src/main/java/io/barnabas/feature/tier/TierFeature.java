@@ -47,8 +47,8 @@ public final class TierFeature implements Feature, RemoteTier {
         this.store = store;
         this.metadata = new TierMetadata(broker, loop);
         var metrics = new TierMetrics(broker.metrics());
-        this.context =
-                new TierContext(broker, loop, logs, store, metadata, metrics, new AsyncSemaphore(loop, LOOKUPS_AT_A_TIME));
+        this.context = new TierContext(
+                broker, loop, logs, store, metadata, metrics, new AsyncSemaphore(loop, LOOKUPS_AT_A_TIME));
         var deleter = new RemoteDeleter(context);
         this.deletedTopics = new DeletedTopics(context, deleter);
         this.poll = new ReplicaPoll(context, broker.brokerClient("tier-leave-" + broker.brokerId()));

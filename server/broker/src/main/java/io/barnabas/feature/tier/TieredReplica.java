@@ -228,7 +228,8 @@ final class TieredReplica {
         if (problem == null && leads() && !view.lacksEpochs() && !isPurging()) {
             problem = formerLog.check(leaderEpoch(), view, inventory);
         }
-        report(new RemoteSummary(Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem));
+        report(new RemoteSummary(
+                Inventory.bytes(inventory.own()), inventory.own().size(), foreign, problem));
         if (leads()) {
             context.metrics()
                     .setLevels(

@@ -106,6 +106,7 @@ final class PendingSchemas implements AppendCheck {
         SchemaIds ids = append.schemaIds();
         return log == null || ids == null || fields == SchemaFields.NONE
                 ? null
-                : RecordSchemas.read(append.records(), fields, ids, log.config().maxMessageBytes(), BUFFERS.limitedBy(budget));
+                : RecordSchemas.read(
+                        append.records(), fields, ids, log.config().maxMessageBytes(), BUFFERS.limitedBy(budget));
     }
 }

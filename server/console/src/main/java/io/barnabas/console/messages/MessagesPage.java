@@ -245,7 +245,8 @@ public final class MessagesPage implements Page {
         boolean hasMoreSteps = next != null && problems.isEmpty() && count(request, FOUND) + rows.size() < MESSAGES;
         String note = schemas.hasRegistry() && !(form.key() + form.text()).isEmpty() ? STORED_BYTES : "";
         long left = hasMorePartitions ? -1 : result.left();
-        Progress progress = progress(request, result.tally(), left, rows.size(), note, hasMoreSteps ? next.address() : null);
+        Progress progress =
+                progress(request, result.tally(), left, rows.size(), note, hasMoreSteps ? next.address() : null);
         return new Messages(form, title(form), problems, -1, rows, false, progress, next, null);
     }
 

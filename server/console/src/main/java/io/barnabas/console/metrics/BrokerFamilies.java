@@ -54,7 +54,8 @@ final class BrokerFamilies {
                                 .value(dir.isOffline() || dir.space().isFull() ? 1 : 0)));
     }
 
-    private static MetricFamily<LogDir> ofDisk(String name, String help, List<LogDir> dirs, ToLongFunction<Room> value) {
+    private static MetricFamily<LogDir> ofDisk(
+            String name, String help, List<LogDir> dirs, ToLongFunction<Room> value) {
         return new MetricFamily<>("kafka_log_directory_" + name, Type.GAUGE, help, dirs, (dir, out) -> {
             Room room = dir.space().lastRoom();
             if (!dir.isOffline() && room != Room.UNKNOWN) {

@@ -60,9 +60,10 @@ final class ProcessFamilies {
             String label,
             Map<String, MemoryUsage> usages,
             ToLongFunction<MemoryUsage> value) {
-        families.add(new MetricFamily<>(name, Type.GAUGE, help, List.copyOf(usages.entrySet()), (usage, out) -> out.sample()
-                .label(label, usage.getKey())
-                .value(value.applyAsLong(usage.getValue()))));
+        families.add(
+                new MetricFamily<>(name, Type.GAUGE, help, List.copyOf(usages.entrySet()), (usage, out) -> out.sample()
+                        .label(label, usage.getKey())
+                        .value(value.applyAsLong(usage.getValue()))));
     }
 
     private void addBuffers() {
@@ -93,9 +94,10 @@ final class ProcessFamilies {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         ClassLoadingMXBean classes = ManagementFactory.getClassLoadingMXBean();
         families.add(MetricFamily.single("jvm_threads_current", Type.GAUGE, "Threads", threads::getThreadCount));
-        families.add(MetricFamily.single("jvm_threads_daemon", Type.GAUGE, "Daemon threads", threads::getDaemonThreadCount));
         families.add(
-                MetricFamily.single("jvm_threads_peak", Type.GAUGE, "Most threads at one time", threads::getPeakThreadCount));
+                MetricFamily.single("jvm_threads_daemon", Type.GAUGE, "Daemon threads", threads::getDaemonThreadCount));
+        families.add(MetricFamily.single(
+                "jvm_threads_peak", Type.GAUGE, "Most threads at one time", threads::getPeakThreadCount));
         families.add(MetricFamily.single(
                 "jvm_classes_currently_loaded", Type.GAUGE, "Loaded classes", classes::getLoadedClassCount));
     }

@@ -95,7 +95,8 @@ final class RegistryFamilies {
 
     private void add(
             String family, Type type, MetricName name, Metric metric, BiConsumer<Series, SampleBuffer> writer) {
-        byName.computeIfAbsent(family, missing -> new MetricFamily<>(family, type, help(name), new ArrayList<>(), writer))
+        byName.computeIfAbsent(
+                        family, missing -> new MetricFamily<>(family, type, help(name), new ArrayList<>(), writer))
                 .items()
                 .add(new Series(name.tags(), metric));
     }

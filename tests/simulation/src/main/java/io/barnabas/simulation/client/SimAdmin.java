@@ -124,13 +124,15 @@ public final class SimAdmin extends SimClient {
     /** Sets {@code transaction.version} to 2, and asks again until that has succeeded. */
     public void enableTransactionVersion2(Runnable done) {
         UpdateFeaturesRequestData request = new UpdateFeaturesRequestData();
-        request.featureUpdates().add(new FeatureUpdateKey().setFeature("transaction.version").setMaxVersionLevel((short) 2));
+        request.featureUpdates()
+                .add(new FeatureUpdateKey().setFeature("transaction.version").setMaxVersionLevel((short) 2));
         Runnable retry = () -> later(BACKOFF_MS, () -> enableTransactionVersion2(done));
         this.<UpdateFeaturesResponseData>toController(
                 request,
                 VERSION_FEATURES,
                 response -> {
-                    boolean isSet = response.errorCode() == 0 && response.results().get(0).errorCode() == 0;
+                    boolean isSet = response.errorCode() == 0
+                            && response.results().get(0).errorCode() == 0;
                     (isSet ? done : retry).run();
                 },
                 retry);

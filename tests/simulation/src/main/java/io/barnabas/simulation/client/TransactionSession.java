@@ -116,18 +116,19 @@ final class TransactionSession {
                 .setTransactionTimeoutMs(timeoutMs)
                 .setProducerId(producerId)
                 .setProducerEpoch(epoch);
-        transactions.<InitProducerIdResponseData>call(request, level == null ? INIT_VERSION : VERSION_WITH_NEW_EPOCHS, response -> {
-            Errors error = Errors.forCode(response.errorCode());
-            if (reaction(INIT, error, TransactionErrors.ofCoordinator(error), this::init)) {
-                if (producerId < 0) {
-                    version = offeredVersion();
-                }
-                use(response.producerId(), response.producerEpoch());
-                bump = false;
-                witness.onInitialized(transactionalId, producerId, epoch);
-                owner.onReady();
-            }
-        });
+        transactions.<InitProducerIdResponseData>call(
+                request, level == null ? INIT_VERSION : VERSION_WITH_NEW_EPOCHS, response -> {
+                    Errors error = Errors.forCode(response.errorCode());
+                    if (reaction(INIT, error, TransactionErrors.ofCoordinator(error), this::init)) {
+                        if (producerId < 0) {
+                            version = offeredVersion();
+                        }
+                        use(response.producerId(), response.producerEpoch());
+                        bump = false;
+                        witness.onInitialized(transactionalId, producerId, epoch);
+                        owner.onReady();
+                    }
+                });
     }
 
     private void use(long newProducerId, short newEpoch) {

@@ -221,8 +221,10 @@ public final class Planner {
         double roomThere = to.room(ceiling) / 1.5;
         long roomBack = from.room(ceiling);
         Swap swap = Swap.find(
-                from.parts.stream().filter(part -> part.bytes <= roomThere && part.isMoveAllowed(from, to) && part.isFree()),
-                to.parts.stream().filter(part -> part.bytes <= roomBack && part.isMoveAllowed(to, from) && part.isFree()),
+                from.parts.stream()
+                        .filter(part -> part.bytes <= roomThere && part.isMoveAllowed(from, to) && part.isFree()),
+                to.parts.stream()
+                        .filter(part -> part.bytes <= roomBack && part.isMoveAllowed(to, from) && part.isFree()),
                 part -> part.bytes,
                 amount,
                 amount.least(from.bytes, from.parts.size()));

@@ -118,8 +118,8 @@ final class TopicReplicas {
 
     private boolean moveOne(Holding from, Holding to) {
         double aim = (from.idealBytes(-1) + to.idealBytes(1)) / 2;
-        Part part =
-                nearest(from.parts, aim, each -> each.isMoveAllowed(from.host, to.host) && each.isFree() && hasRoom(to, each));
+        Part part = nearest(
+                from.parts, aim, each -> each.isMoveAllowed(from.host, to.host) && each.isFree() && hasRoom(to, each));
         Disk disk = part == null ? null : to.host.diskFor(part, ceiling);
         if (part == null || disk == null) {
             return false;

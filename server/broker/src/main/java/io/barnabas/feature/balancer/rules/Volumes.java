@@ -97,7 +97,9 @@ public final class Volumes {
                             from.parts,
                             full.bytes,
                             each -> each.bytes,
-                            each -> each.diskOn(from) == full && each.isFree() && (to == from || each.isMoveAllowed(from, to)));
+                            each -> each.diskOn(from) == full
+                                    && each.isFree()
+                                    && (to == from || each.isMoveAllowed(from, to)));
             if (part != null) {
                 placement.move(part, from, Objects.requireNonNull(to.diskFor(part, ceiling)), Goal.VOLUMES, reason);
                 return true;

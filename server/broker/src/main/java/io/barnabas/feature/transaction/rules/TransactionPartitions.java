@@ -37,7 +37,9 @@ final class TransactionPartitions {
     /** Like {@link #check}, for a request of transaction version 2. */
     static Errors checkInVersion2(@Nullable TransactionEntry entry, ProducerIdAndEpoch producer) {
         Errors known = check(entry, producer);
-        if (entry != null && known == Errors.PRODUCER_FENCED && producer.epoch() > entry.metadata().producerEpoch()) {
+        if (entry != null
+                && known == Errors.PRODUCER_FENCED
+                && producer.epoch() > entry.metadata().producerEpoch()) {
             // Only a newer coordinator can have given out that epoch. This broker will soon hear that it is deposed.
             return Errors.NOT_COORDINATOR;
         }
