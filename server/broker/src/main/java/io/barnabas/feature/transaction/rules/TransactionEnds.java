@@ -60,7 +60,10 @@ final class TransactionEnds {
                     entry.metadata().prepared(commit, producer.epoch(), TransactionVersion.V1, NO_PRODUCER_ID, nowMs);
             return prepare(next, () -> onPrepared(transactionalId), reply);
         }
-        Errors answer = whenEnded(entry.state(), commit);
+        // A prepared end of version 2 has raised the epoch, so this request is about the next transaction.
+        Errors answer = entry.state().isPrepare() && entry.metadata().version() == TransactionVersion.V2
+                ? Errors.CONCURRENT_TRANSACTIONS
+                : whenEnded(entry.state(), commit);
         if (answer == Errors.INVALID_TXN_STATE) {
             log.debug(
                     "TransactionalId: {}'s state is {}, but received transaction marker result to send: {}",
