@@ -13,7 +13,7 @@
   <artifactId>barnabas-tests-groups</artifactId>
   <packaging>jar</packaging>
   <name>Barnabas :: Tests :: Groups</name>
-  <description>The group protocols of Kafka 4 with kafka-clients, librdkafka and franz-go, while members and brokers are killed.</description>
+  <description>The group protocols of Kafka 4 with kafka-clients, librdkafka and franz-go, while members and brokers are killed, and its transactions.</description>
 
   <dependencies>
     <!-- The processes: brokers, ZooKeeper, and what waits for them. -->
@@ -75,6 +75,13 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-server-common</artifactId>
+      <version>${kafka4.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- The records of __transaction_state, with which tests start a producer at its last epoch. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-transaction-coordinator</artifactId>
       <version>${kafka4.version}</version>
       <scope>test</scope>
     </dependency>

@@ -3,6 +3,7 @@ package io.barnabas.tests.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.protocol.Errors;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,8 +104,10 @@ public final class ApacheKafka {
         String file = Installation.write(work.resolve("server.properties"), lines.toArray(String[]::new))
                 .toString();
         String[] format = {"format", "--cluster-id", "comparison", "--config", file};
-        try (RunningProcess tool = java("format", work, List.of(), KRAFT_RELEASE, "kafka.tools.StorageTool", format)) {
-            assertEquals(0, tool.awaitExit(LocalCluster.START_LIMIT), tool::transcript);
+        if (!Files.exists(dataDir.resolve("meta.properties"))) {
+            try (var tool = java("format", work, List.of(), KRAFT_RELEASE, "kafka.tools.StorageTool", format)) {
+                assertEquals(0, tool.awaitExit(LocalCluster.START_LIMIT), tool::transcript);
+            }
         }
         RunningProcess node = java("node", work, List.of(), KRAFT_RELEASE, "kafka.Kafka", file);
         node.awaitLine("Kafka Server started", LocalCluster.START_LIMIT);

@@ -28,6 +28,7 @@ public final class BrokerOfProduct implements AutoCloseable {
     private final Map<String, String> environment;
     private final LocalCluster cluster;
     private final String[] settings;
+    private boolean isKRaft;
     private RunningProcess broker;
 
     private BrokerOfProduct(Product product, Path work, Map<String, String> environment, String... further) {
@@ -56,10 +57,11 @@ public final class BrokerOfProduct implements AutoCloseable {
         }
     }
 
-    /** Starts Apache Kafka 4 with the same settings, and without ZooKeeper. It cannot be restarted. */
+    /** Starts Apache Kafka 4 with the same settings, and without ZooKeeper. */
     public static BrokerOfProduct startKRaftNode(Path work, String... further) {
         BrokerOfProduct started = new BrokerOfProduct(Product.APACHE, work, Map.of(), further);
-        started.broker = ApacheKafka.startKRaftNode(work, started.port(), started.dataDir(), started.settings);
+        started.isKRaft = true;
+        started.startBroker();
         return started;
     }
 
@@ -103,6 +105,10 @@ public final class BrokerOfProduct implements AutoCloseable {
     }
 
     public void startBroker() {
+        if (isKRaft) {
+            broker = ApacheKafka.startKRaftNode(cluster.work, port(), dataDir(), settings);
+            return;
+        }
         broker = product == Product.BARNABAS
                 ? cluster.startBroker(settings)
                 : ApacheKafka.startBroker(cluster.work, environment, cluster.brokerProperties(), settings);
