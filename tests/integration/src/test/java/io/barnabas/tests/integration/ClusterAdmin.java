@@ -13,22 +13,29 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Wraps Apache's admin client to manage topics and to query leaders, in-sync replicas and the controller. */
 public final class ClusterAdmin implements AutoCloseable {
@@ -203,13 +210,17 @@ public final class ClusterAdmin implements AutoCloseable {
                 .setTopics(Arrays.stream(topics)
                         .map(name -> new MetadataRequestTopic().setName(name))
                         .toList());
+        return queryEachBroker(request, METADATA_VERSION).map(MetadataResponseData.class::cast);
+    }
+
+    private Stream<ApiMessage> queryEachBroker(ApiMessage request, int version) {
         Collection<Node> live = get(admin.describeCluster().nodes());
         if (live.isEmpty()) {
             throw new IllegalStateException("the broker that answered has no metadata yet");
         }
         return live.stream().map(node -> {
             try (WireClient client = new WireClient(node.host(), node.port(), "cluster-admin")) {
-                return (MetadataResponseData) client.sendRequest(request, METADATA_VERSION);
+                return client.sendRequest(request, version);
             }
         });
     }
@@ -235,6 +246,40 @@ public final class ClusterAdmin implements AutoCloseable {
                     return others.isEmpty();
                 },
                 () -> "the last elections: " + said + "\n" + describe(topic) + "\n" + cluster.state());
+    }
+
+    /** Switches {@code transaction.version} to level 2 or off, and waits until every live broker tells clients so. */
+    public void setTransactionVersion2(boolean on) {
+        String feature = "transaction.version";
+        FeatureUpdate update = on
+                ? new FeatureUpdate((short) 2, UpgradeType.UPGRADE)
+                : new FeatureUpdate((short) 0, UpgradeType.SAFE_DOWNGRADE);
+        get(admin.updateFeatures(Map.of(feature, update), new UpdateFeaturesOptions())
+                .all());
+        var request = new ApiVersionsRequestData().setClientSoftwareName("test").setClientSoftwareVersion("1");
+        Await.until(
+                "every broker knows the level of " + feature,
+                LIMIT,
+                () -> queryEachBroker(request, 3)
+                        .map(answer -> ((ApiVersionsResponseData) answer)
+                                .finalizedFeatures()
+                                .find(feature))
+                        .allMatch(level -> on == (level != null && level.maxVersionLevel() == 2)),
+                cluster::state);
+    }
+
+    /** Returns the transactional ids that have committed with version 2. The transaction log has such commits in values of version 1. */
+    public Set<String> transactionalIdsOfVersion2() {
+        // The version, then the producer id, the epoch and the time-out, then the state CompleteCommit.
+        Pattern commit = Pattern.compile("\\x00\\x01.{14}\\x04.*", Pattern.DOTALL);
+        Map<String, String> asBytes = Map.of("deserializer.encoding", "ISO-8859-1");
+        return Events.read(cluster.bootstrap(), "__transaction_state", asBytes).values().stream()
+                .flatMap(List::stream)
+                .filter(each ->
+                        each.value() != null && commit.matcher(each.value()).matches())
+                // The id follows the key's version and its own length.
+                .map(each -> each.key().substring(4))
+                .collect(Collectors.toSet());
     }
 
     /** Waits for the result of an admin call. */
