@@ -18,7 +18,7 @@
   <properties>
     <!-- The newest of 3.9. -->
     <streams.contract>3.9.2</streams.contract>
-    <streams.newest>4.3.1</streams.newest>
+    <streams.newest>4.4.0</streams.newest>
     <streams.directory>${project.build.directory}/streams</streams.directory>
   </properties>
 
@@ -154,12 +154,12 @@
                 <artifactItem>
                   <groupId>com.fasterxml.jackson.core</groupId>
                   <artifactId>jackson-core</artifactId>
-                  <version>2.21.2</version>
+                  <version>2.21.7</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.fasterxml.jackson.core</groupId>
                   <artifactId>jackson-databind</artifactId>
-                  <version>2.21.2</version>
+                  <version>2.21.7</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.slf4j</groupId>

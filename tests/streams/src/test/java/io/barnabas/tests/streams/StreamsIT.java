@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -75,16 +76,17 @@ class StreamsIT {
 
     @Test
     void shouldCountExactlyOnceWhileBrokersAndApplicationsAreKilled() {
-        countWith(releases().subList(0, 1));
+        countWith(releases().subList(0, 1), false);
     }
 
+    /** Streams 4 uses transactions of version 2, and Streams 3.9 those of version 1. */
     @Test
     @Tag("rolls")
     void shouldDoTheSameWithAllReleasesAtOnce() {
-        countWith(releases());
+        countWith(releases(), PRODUCT == Product.BARNABAS);
     }
 
-    private void countWith(List<String> releases) {
+    private void countWith(List<String> releases, boolean version2) {
         long seed = Seeds.of("streams.seed");
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster brokers = logs.of(new BrokerCluster(work, zooKeeper, 3))) {
@@ -94,10 +96,18 @@ class StreamsIT {
                     Feed feed = new Feed(seed, cluster.bootstrap())) {
                 admin.awaitBrokers(1, 2, 3);
                 createTopics(admin, releases);
+                if (version2) {
+                    admin.setTransactionVersion2(true);
+                }
                 feed.customers();
                 releases.forEach(release -> subjects.add(Subject.of(work, release, cluster.bootstrap())));
                 play(admin, feed);
                 subjects.forEach(subject -> assertExactlyOnce(feed, subject));
+                Set<String> ids = admin.transactionalIdsOfVersion2();
+                for (Subject subject : subjects) {
+                    boolean expected = version2 && !subject.id().startsWith("app-3.");
+                    assertEquals(expected, ids.stream().anyMatch(id -> id.startsWith(subject.id())), ids::toString);
+                }
             } finally {
                 subjects.forEach(Subject::close);
             }

@@ -26,10 +26,17 @@ import org.junit.jupiter.api.io.TempDir;
  * read, transform and write in transactions. They use Apache's clients 3.9 and 4.x and ours. At the end, the input is compared
  * with the output.
  *
+ * <p>Where {@code transaction.version} is on, the client 4.x uses version 2 beside the other two, which use version 1.
+ *
  * <p>{@code -Deos.product=APACHE} runs the test on Apache's brokers. {@code -Deos.seed=N} or {@code random} selects the targets
  * of the faults.
  */
 class ExactlyOnceIT {
+    private static final Product PRODUCT = Product.valueOf(System.getProperty("eos.product", "BARNABAS"));
+    private static final boolean VERSION_1 = false;
+    /** Apache Kafka 3.9 has only version 1. */
+    private static final boolean VERSION_2 = PRODUCT == Product.BARNABAS;
+
     private static final int PER_SECOND = 80;
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Duration SOAK = Duration.ofMinutes(Long.getLong("soak.minutes", 15));
@@ -64,13 +71,13 @@ class ExactlyOnceIT {
 
     @Test
     void shouldKeepExactlyOnceWhenAnApplicationDiesWithItsCoordinator() {
-        play(List.of(), (faults, random) -> faults.killApplicationWithItsCoordinator());
+        play(List.of(), VERSION_1, (faults, random) -> faults.killApplicationWithItsCoordinator());
     }
 
     @Test
     @Tag("thorough")
     void shouldKeepExactlyOnceWhateverDies() {
-        play(SHORT_TIMEOUTS, (faults, random) -> {
+        play(SHORT_TIMEOUTS, VERSION_2, (faults, random) -> {
             faults.killTransactionCoordinator();
             faults.pauseApplication();
             faults.killLeader();
@@ -81,7 +88,7 @@ class ExactlyOnceIT {
     @Test
     @Tag("thorough")
     void shouldKeepExactlyOnceWhenApplicationsDie() {
-        play(SHORT_TIMEOUTS, (faults, random) -> {
+        play(SHORT_TIMEOUTS, VERSION_1, (faults, random) -> {
             faults.killApplication();
             faults.killGroupCoordinator();
             faults.killApplicationWithItsCoordinator();
@@ -92,7 +99,7 @@ class ExactlyOnceIT {
     @Tag("soak")
     void shouldKeepExactlyOnceInALongSoak() {
         long end = System.nanoTime() + SOAK.toNanos();
-        play(SHORT_TIMEOUTS, (faults, random) -> {
+        play(SHORT_TIMEOUTS, VERSION_2, (faults, random) -> {
             List<Runnable> all = List.of(
                     faults::killApplication,
                     faults::killTransactionCoordinator,
@@ -124,21 +131,24 @@ class ExactlyOnceIT {
         });
     }
 
-    private void play(List<String> timeouts, Story story) {
+    private void play(List<String> timeouts, boolean version2, Story story) {
         String[] settings =
                 Stream.concat(Stream.of(SETTINGS), timeouts.stream()).toArray(String[]::new);
-        Product product = Product.valueOf(System.getProperty("eos.product", "BARNABAS"));
         Random random = new Random(Seeds.of("eos.seed"));
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, settings));
-                ClusterAdmin admin = new ClusterAdmin(cluster.start(product))) {
+                ClusterAdmin admin = new ClusterAdmin(cluster.start(PRODUCT))) {
+            if (version2) {
+                admin.awaitBrokers(1, 2, 3);
+                admin.setTransactionVersion2(true);
+            }
             List<String> topics;
             try (Pipeline pipeline = Pipeline.ofAllLibraries(work, cluster, admin, PER_SECOND)) {
                 pipeline.awaitMore(PER_SECOND);
                 awaitCompacted(cluster, pipeline);
                 pipeline.awaitInSync();
                 story.tell(new ExactlyOnceFaults(cluster, admin, pipeline, random), random);
-                pipeline.finish();
+                pipeline.finish(version2);
                 pipeline.awaitInSync();
                 topics = pipeline.ownTopics();
             }

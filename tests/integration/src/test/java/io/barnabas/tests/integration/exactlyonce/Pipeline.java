@@ -139,6 +139,11 @@ public final class Pipeline implements AutoCloseable {
 
     /** Stops the producer, waits until every stage has read its input, stops the applications, and checks the results. */
     public void finish() {
+        finish(false);
+    }
+
+    /** @param version2 whether {@code transaction.version} is on */
+    void finish(boolean version2) {
         Ledger ledger = producer.finish();
         assertTrue(ledger.failures().size() <= ledger.sent() / 20, () -> ledger + "\n" + cluster.state());
         Map<String, Map<Integer, Long>> offsets = new LinkedHashMap<>();
@@ -151,7 +156,7 @@ public final class Pipeline implements AutoCloseable {
         partitions.addAll(TopicReader.partitions(List.of(SOURCE), PARTITIONS));
         TransactionsAfterwards.awaitNoneOpen(admin, topics(), cluster);
         TransactionsAfterwards.assertNoneHangs(work, cluster);
-        assertFirstProtocol();
+        assertProtocols(version2);
         Map<TopicPartition, List<ConsumerRecord<String, String>>> committed = read("read_committed", partitions);
         Map<TopicPartition, List<ConsumerRecord<String, String>>> everything = read("read_uncommitted", partitions);
         ExactlyOnceChecker checker = new ExactlyOnceChecker(committed, everything);
@@ -162,11 +167,12 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Checks that no producer used transaction protocol version 2, which bumps the epoch with every transaction. Version 1 bumps
-     * it only when a producer initializes or is fenced.
+     * Checks that only Apache's client 4 used transaction version 2, and only if it is on. That version bumps the epoch with every
+     * transaction. Version 1 bumps it only when a producer initializes or is fenced.
      */
-    private void assertFirstProtocol() {
+    private void assertProtocols(boolean version2) {
         for (Stage stage : stages) {
+            boolean bumps = version2 && stage.library() == Library.KAFKA_4_4_0;
             for (Member member : stage.members()) {
                 long transactions = member.transactions("committed ") + member.transactions("aborted");
                 int epoch = ClusterAdmin.get(admin.admin()
@@ -174,7 +180,7 @@ public final class Pipeline implements AutoCloseable {
                                 .description(member.transactionalId()))
                         .producerEpoch();
                 assertTrue(
-                        epoch < FEW + transactions / 2,
+                        bumps ? epoch > transactions / 2 : epoch < FEW + transactions / 2,
                         () -> member.transactionalId() + " has epoch " + epoch + " after " + transactions
                                 + " transactions\n" + state());
             }
