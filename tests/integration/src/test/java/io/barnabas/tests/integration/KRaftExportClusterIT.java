@@ -107,6 +107,7 @@ class KRaftExportClusterIT {
         configure(3, "barnabas.tier.url=" + store.toUri()).start(Product.BARNABAS);
         groups.put("shipping", "consumer");
         cluster.admin.create(ORDERS, 3, 3, Map.of());
+        cluster.admin.setTransactionVersion2(true);
         setForGroup("shipping", "consumer.session.timeout.ms", "50000");
         setForGroup("workers", "share.auto.offset.reset", "earliest");
         Events.write(bootstrap(), ORDERS, 0, STEP, "none");
@@ -122,6 +123,8 @@ class KRaftExportClusterIT {
         // Then
         assertEquals("50000", ofGroup("shipping", "consumer.session.timeout.ms"));
         assertEquals("earliest", ofGroup("workers", "share.auto.offset.reset"));
+        var features = get(cluster.admin.admin().describeFeatures().featureMetadata());
+        assertEquals(2, features.finalizedFeatures().get("transaction.version").maxVersionLevel());
         assertShareGroupReads(STEP);
         assertClientsGoOn();
         cluster.awaitOnlyRemote(TIERED, MANY / 2);
