@@ -3,6 +3,12 @@ package io.barnabas.storage.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.Header;
+import io.barnabas.common.record.LegacyBatchBuilder;
+import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.TimestampType;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.stopped.LastBatch;
@@ -151,6 +157,21 @@ class StoppedLogTest {
         files.put(name(16, LogFileNames.LOG + LogFileNames.SWAP), new byte[0]);
         // When, Then
         assertEnd(new LastBatch(END, BATCHES - 1), files, crash(0));
+    }
+
+    /** Otherwise a replica that has rolled after a change to an old format would win against a longer one that has not. */
+    @Test
+    void shouldTakeNoEpochFromEarlierSegmentsIfTheLastBatchHasNone() throws IOException {
+        // Given
+        ByteBuffer old = new LegacyBatchBuilder(RecordBatch.MAGIC_VALUE_V1, Compression.NONE, TimestampType.CREATE_TIME)
+                .append(new Record(END, 0, null, null, new Header[0]))
+                .build()
+                .buffer();
+        Map<String, byte[]> files = copy();
+        files.put(name(END, LogFileNames.LOG), new byte[old.remaining()]);
+        old.get(files.get(name(END, LogFileNames.LOG)));
+        // When, Then
+        assertEquals(new LastBatch(END + 1, -1), forecast(files, crash(END)));
     }
 
     @Test

@@ -24,6 +24,9 @@ import java.util.function.ObjLongConsumer;
  * </ul>
  */
 final class RecoveryForecast {
+    /** Not -1, which is the epoch of a batch in an old format. */
+    private static final int NO_BATCH = Integer.MIN_VALUE;
+
     private final Path folder;
     private final List<String> names;
     private final ObjLongConsumer<RecordBatch> onBatch;
@@ -31,7 +34,7 @@ final class RecoveryForecast {
     private final NavigableSet<Long> swaps;
 
     private long endOffset;
-    private int lastEpoch = -1;
+    private int lastEpoch = NO_BATCH;
 
     RecoveryForecast(Path folder, List<String> names, ObjLongConsumer<RecordBatch> onBatch) {
         this.folder = folder;
@@ -60,10 +63,10 @@ final class RecoveryForecast {
         }
         long end = endOffset;
         // The last batch is in an earlier segment if these have none.
-        for (Long base = segments.lower(first); base != null && lastEpoch < 0; base = segments.lower(base)) {
+        for (Long base = segments.lower(first); base != null && lastEpoch == NO_BATCH; base = segments.lower(base)) {
             readSegment(base, Long.MAX_VALUE, base);
         }
-        return new LastBatch(end, lastEpoch);
+        return new LastBatch(end, Math.max(-1, lastEpoch));
     }
 
     /** Returns the base offsets of the segments after all swaps. */
@@ -109,7 +112,7 @@ final class RecoveryForecast {
             if (endOffset >= flushedEnd || (isIntact && endOffset >= minEnd && endOffset > entry.offset())) {
                 return isIntact;
             }
-            lastEpoch = -1;
+            lastEpoch = NO_BATCH;
         }
         return readBatches(base, new OffsetPosition(base, 0), base);
     }
