@@ -10,8 +10,11 @@ import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.index.OffsetIndex;
+import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.stopped.LastBatch;
+import io.barnabas.storage.log.stopped.StoppedIndex;
 import io.barnabas.storage.log.stopped.StoppedLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -172,6 +175,19 @@ class StoppedLogTest {
         old.get(files.get(name(END, LogFileNames.LOG)));
         // When, Then
         assertEquals(new LastBatch(END + 1, -1), forecast(files, crash(END)));
+    }
+
+    /** The export looks up the end of every segment, and each step of a binary search may wait for the disk. */
+    @Test
+    void shouldFindTheLastIndexEntryWithoutThoseBeforeIt(@TempDir Path root) throws IOException {
+        // Given an index whose other entries would mislead a search
+        Path file = Files.write(
+                root.resolve("index"),
+                ByteBuffer.allocate(80).putInt(72, 5).putInt(76, 500).array());
+        try (StoppedIndex index = new StoppedIndex(file, 100, OffsetIndex.ENTRY_SIZE)) {
+            // When, Then
+            assertEquals(new OffsetPosition(105, 500), index.lookup(Long.MAX_VALUE));
+        }
     }
 
     @Test

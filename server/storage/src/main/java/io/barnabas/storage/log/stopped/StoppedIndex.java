@@ -102,8 +102,8 @@ public final class StoppedIndex implements Closeable {
         int low = 0;
         int high = entries() - 1;
         OffsetPosition found = new OffsetPosition(baseOffset, 0);
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
+        // The last entry first: most callers want it, and each further step may wait for the disk.
+        for (int middle = high; low <= high; middle = (low + high) >>> 1) {
             if (!isRoom(middle) && offset(middle) <= offset) {
                 found = entry(middle);
                 low = middle + 1;
