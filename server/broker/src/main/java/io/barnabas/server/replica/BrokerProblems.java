@@ -179,8 +179,7 @@ public final class BrokerProblems {
             replicas.forEachPartition(partition -> {
                 if (partition.state() instanceof Leader
                         && !partition.isFenced()
-                        && partition.log() instanceof UnifiedLog log
-                        && dirs.contains(log.logDir())) {
+                        && dirs.stream().map(dir -> dir.path().toString()).anyMatch(partition.log()::isIn)) {
                     problem.setOutage(true);
                 }
             });
@@ -212,8 +211,8 @@ public final class BrokerProblems {
                         + " Start a replica that has the records. Or stop the broker, and put the segment back. Or give"
                         + " the records up with kafka-delete-records.sh. See \"Missing files\" in docs/storage.md.");
         replicas.forEachHosted((tp, hosted) -> {
-            if (hosted.partition().log() instanceof UnifiedLog log
-                    && log.repair().hasGaps()) {
+            if (hosted.partition().log() != null
+                    && logs.getLog(tp).filter(UnifiedLog::hasGaps).isPresent()) {
                 boolean leads = hosted.partition().state() instanceof Leader;
                 add(problem.setOutage(problem.outage() || leads), tp.topic(), tp + " has a gap.");
             }
