@@ -5,7 +5,6 @@ import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.Admin;
-import io.barnabas.clients.admin.CreateTopicsOptions;
 import io.barnabas.clients.admin.ListOffsetsOptions;
 import io.barnabas.clients.admin.NewPartitions;
 import io.barnabas.clients.admin.NewTopic;
@@ -160,9 +159,7 @@ public final class TopicCommand extends Tool {
             throw ToolException.illegal("The partitions must be greater than 0");
         }
         try {
-            admin.createTopics(List.of(topic.configs(configs)), new CreateTopicsOptions(false, false))
-                    .get(name)
-                    .get();
+            admin.createTopics(List.of(topic.configs(configs))).get(name).get();
             out.println("Created topic " + name + ".");
         } catch (ExecutionException e) {
             if (Errors.forException(e) != Errors.TOPIC_ALREADY_EXISTS || !options.ifNotExists) {

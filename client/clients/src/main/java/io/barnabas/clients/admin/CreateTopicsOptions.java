@@ -4,16 +4,15 @@ package io.barnabas.clients.admin;
  * Options for creating topics.
  *
  * @param validateOnly only check whether the topics can be created
- * @param retryOnQuotaViolation retry if the broker refuses because of a quota
  */
-public record CreateTopicsOptions(boolean validateOnly, boolean retryOnQuotaViolation) {
+public record CreateTopicsOptions(boolean validateOnly) {
     public static final CreateTopicsOptions DEFAULT = new CreateTopicsOptions();
 
     public CreateTopicsOptions() {
-        this(false, true);
+        this(false);
     }
 
     public CreateTopicsOptions validateOnly(boolean only) {
-        return new CreateTopicsOptions(only, retryOnQuotaViolation);
+        return new CreateTopicsOptions(only);
     }
 }
