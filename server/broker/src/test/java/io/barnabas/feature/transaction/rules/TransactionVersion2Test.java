@@ -212,6 +212,19 @@ class TransactionVersion2Test {
         assertEquals(0, ByteBuffer.wrap(world.lastValue()).getShort());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldLetAnEndOfVersion1WaitForAPreparedEndOfVersion2(boolean commit) {
+        // Given
+        assertEquals("100/1", world.endAndRaise("a", FIRST, commit));
+
+        // When / Then
+        assertEquals("CONCURRENT_TRANSACTIONS", world.end("a", SECOND, false));
+        assertEquals("CONCURRENT_TRANSACTIONS", world.end("a", SECOND, true));
+        world.writeAll();
+        assertEquals("NONE", world.end("a", SECOND, false));
+    }
+
     @Test
     void shouldWaitUntilThePreviousTransactionIsComplete() {
         // Given
