@@ -14,6 +14,7 @@ import io.barnabas.storage.log.LeaderAppend;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.producer.ForgottenBatchException;
+import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.AppendOrigin;
 import io.barnabas.storage.validation.RecordValidationException;
 import io.barnabas.storage.validation.SchemaIds;
@@ -208,6 +209,10 @@ public final class PartitionAppend {
     /** Whether the records are the marker that ends a transaction. */
     boolean isMarker() {
         return context.origin() == AppendOrigin.COORDINATOR;
+    }
+
+    boolean isMarkerOfVersion1() {
+        return isMarker() && context.guard() != VerificationGuard.RAISES_EPOCH;
     }
 
     /** The connection of the producer. Its batches keep their order. */

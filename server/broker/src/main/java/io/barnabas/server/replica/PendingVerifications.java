@@ -31,7 +31,7 @@ final class PendingVerifications implements AppendCheck {
 
     private record Producer(long id, short epoch) {}
 
-    private record Verification(VerificationGuard guard, List<PartitionAppend> waiting) {}
+    private record Verification(VerificationGuard guard, TransactionVersion version, List<PartitionAppend> waiting) {}
 
     PendingVerifications(HostedPartition hosted) {
         this.hosted = hosted;
@@ -41,6 +41,9 @@ final class PendingVerifications implements AppendCheck {
     public Result check(PartitionAppend append) {
         TransactionCheck check = append.transactionCheck();
         if (check == null) {
+            if (!byProducer.isEmpty() && append.isMarkerOfVersion1()) {
+                onMarkerOfVersion1(requireNonNull(append.firstBatch()));
+            }
             return Step.CONTINUE;
         }
         RecordBatch batch = append.firstBatch();
@@ -68,7 +71,7 @@ final class PendingVerifications implements AppendCheck {
         if (!append.tryHoldCopies(0)) {
             return tooManyWait();
         }
-        Verification begun = new Verification(guard, new ArrayList<>(1));
+        Verification begun = new Verification(guard, check.version(), new ArrayList<>(1));
         begun.waiting().add(append);
         byProducer.put(producer, begun);
         try {
@@ -78,6 +81,15 @@ final class PendingVerifications implements AppendCheck {
             throw e;
         }
         return Step.WAIT;
+    }
+
+    /** Refuses the batches of version 2 whose transaction this marker may end. It keeps their epoch, so it would not fence them. */
+    private void onMarkerOfVersion1(RecordBatch marker) {
+        Producer producer = new Producer(marker.producerId(), marker.producerEpoch());
+        Verification pending = byProducer.get(producer);
+        if (pending != null && pending.version() == TransactionVersion.V2) {
+            onOutcome(producer, pending, Errors.CONCURRENT_TRANSACTIONS);
+        }
     }
 
     private void sendRequest(Producer producer, Verification verification, TransactionCheck check) {
@@ -114,10 +126,13 @@ final class PendingVerifications implements AppendCheck {
         if (!byProducer.remove(producer, verification)) {
             return;
         }
+        // Version 2 has no guard, because the marker of the previous transaction often arrives in between.
+        // The marker of this one has a newer epoch, which fences the append.
+        VerificationGuard guard = verification.version() == TransactionVersion.V2 ? null : verification.guard();
         for (PartitionAppend append : verification.waiting()) {
             TransactionCheck check = requireNonNull(append.transactionCheck());
             if (outcome == Errors.NONE) {
-                resume(append, verification.guard().afterSuccessIn(check.version()));
+                resume(append, guard);
             } else {
                 append.resume(new Reject(check.refusal(outcome)));
             }

@@ -1,8 +1,5 @@
 package io.barnabas.storage.producer;
 
-import io.barnabas.common.record.TransactionVersion;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Permits a producer to begin a transaction in a partition after one verification by its coordinator (KIP-890). Guards are
  * compared by identity. The log drops a guard permanently at a marker or at the transaction's first batch. So a verification that
@@ -19,12 +16,4 @@ public final class VerificationGuard {
     public static final VerificationGuard RAISES_EPOCH = new VerificationGuard();
 
     VerificationGuard() {}
-
-    /**
-     * The guard that the append must pass after the coordinator has agreed. Transaction version 2 has none: the marker of the previous
-     * transaction may well arrive in between, and that of this one has a newer epoch, which fences the append.
-     */
-    public @Nullable VerificationGuard afterSuccessIn(TransactionVersion version) {
-        return version == TransactionVersion.V2 ? null : this;
-    }
 }

@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorPartition;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorShard;
@@ -120,19 +121,32 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
             VerificationRequest request,
             BiFunction<S, TransactionalProducer, CoordinatorResult> event,
             Consumer<Errors> refused) {
+        runInTransaction(partition, request, null, event, refused);
+    }
+
+    /** @param confirmed the guard of the request's last successful verification, or null */
+    private void runInTransaction(
+            int partition,
+            VerificationRequest request,
+            VerificationGuard confirmed,
+            BiFunction<S, TransactionalProducer, CoordinatorResult> event,
+            Consumer<Errors> refused) {
         Hosted<S> target = hosted.get(partition);
         Function<S, CoordinatorResult> asking = shard -> {
             Partition here = target.owned().partition();
             VerificationGuard guard = request.begin(here.log());
             TransactionalProducer producer = request.producer(guard);
-            if (guard == null) {
+            if (guard == null || guard == confirmed) {
                 return event.apply(shard, producer);
             }
             request.send(here.topicPartition(), outcome -> {
-                if (outcome == Errors.NONE) {
-                    run(partition, later -> event.apply(later, producer), refused);
-                } else {
+                if (outcome != Errors.NONE) {
                     refused.accept(outcome);
+                } else if (request.version() == TransactionVersion.V2) {
+                    // Asks again if a marker has come in between, which may be that of the previous transaction.
+                    runInTransaction(partition, request, guard, event, refused);
+                } else {
+                    run(partition, later -> event.apply(later, producer), refused);
                 }
             });
             return CoordinatorResult.nothing();

@@ -35,7 +35,7 @@ public record VerificationRequest(
     /** The producer of the records, once the verification with this guard, if any, has succeeded. */
     TransactionalProducer producer(VerificationGuard guard) {
         if (guard != null) {
-            return new TransactionalProducer(producerId, producerEpoch, guard.afterSuccessIn(version));
+            return new TransactionalProducer(producerId, producerEpoch, guard);
         }
         return new TransactionalProducer(
                 producerId, producerEpoch, verifier == null ? null : VerificationGuard.ALREADY_OPEN);

@@ -207,12 +207,31 @@ class TxnOffsetCommitHandlerTest {
         // Given
         leadOffsets();
         verifies = false;
-        onVerify = () -> end(true);
+        onVerify = () -> {
+            end(true);
+            onVerify = () -> {};
+        };
 
         // When / Then
         assertEquals(Errors.NONE, commit(5, request("orders", 5, "")).get(0));
-        assertEquals(1, verified.size());
+        assertEquals(2, verified.size());
         assertEquals("UNSTABLE_OFFSET_COMMIT -1", fetched(true));
+    }
+
+    @Test
+    void shouldAskAgainInVersion5IfAMarkerMayHaveEndedTheTransaction() {
+        // Given
+        leadOffsets();
+        onVerify = () -> {
+            end(false);
+            onVerify = () -> verdict = Errors.CONCURRENT_TRANSACTIONS;
+        };
+
+        // When / Then
+        assertEquals(
+                Errors.CONCURRENT_TRANSACTIONS,
+                commit(5, request("orders", 5, "")).get(0));
+        assertEquals("NONE -1", fetched(true));
     }
 
     @Test

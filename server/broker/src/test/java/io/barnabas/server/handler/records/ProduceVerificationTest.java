@@ -176,6 +176,28 @@ class ProduceVerificationTest {
     }
 
     @Test
+    void shouldNotOpenATransactionThatAMarkerOfVersion1HasEndedWhileItsBatchWaited() {
+        // When
+        FakeContext late = produceInVersion2(0, 0);
+        marker(0);
+
+        // Then
+        assertEquals(Errors.CONCURRENT_TRANSACTIONS, afterOutcome(late, Errors.NONE));
+        assertEquals(1, logEndOffset());
+    }
+
+    @Test
+    void shouldNotLetABatchOfVersion2EvadeTheGuardOfTheVerificationThatItJoins() {
+        // When
+        produce(0);
+        FakeContext late = produceInVersion2(0, 0);
+        marker(0);
+
+        // Then
+        assertEquals(Errors.INVALID_TXN_STATE, afterOutcome(late, Errors.NONE));
+    }
+
+    @Test
     void shouldRefuseADelayedMarkerOfVersion2ButNotARetry() {
         // Given
         marker(1, TransactionVersion.V2);
