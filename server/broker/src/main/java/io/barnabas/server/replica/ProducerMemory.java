@@ -123,7 +123,7 @@ final class ProducerMemory {
     /**
      * Counts the state that a batch adds against the quota of its user, or returns false.
      *
-     * @param knownBatches how many batches of this producer the log remembers; -1 if it does not know the producer
+     * @param knownBatches how many batches of this producer the log counts already; -1 if it does not know the producer
      */
     boolean admit(Object user, int knownBatches) {
         return knownBatches == ProducerStateEntry.NUM_BATCHES_TO_RETAIN || admitGrowth(user, knownBatches >= 0);

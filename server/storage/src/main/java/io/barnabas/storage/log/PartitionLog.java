@@ -210,7 +210,7 @@ public interface PartitionLog {
     /** The heap of the producers, including those that are being verified or whose retry is awaited. */
     long producerBytes();
 
-    /** The number of this producer's batches that the log remembers; -1 if it does not know the producer. */
+    /** The number of this producer's batches whose heap the log counts; -1 if it does not know the producer. */
     int producerBatches(long producerId);
 
     /** Whether one transaction has held back {@code read_committed} for longer than this time. Takes no lock. */

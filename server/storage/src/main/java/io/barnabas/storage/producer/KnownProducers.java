@@ -40,9 +40,9 @@ final class KnownProducers {
             entry = new ProducerStateEntry(producerId);
             put(entry);
         }
-        int before = entry.batchCount();
+        int before = entry.countedBatches();
         change.accept(entry);
-        batches += entry.batchCount() - before;
+        batches += entry.countedBatches() - before;
         return entry;
     }
 
@@ -58,9 +58,9 @@ final class KnownProducers {
     private void put(ProducerStateEntry entry) {
         List<ProducerStateEntry> run = runOf(entry.producerId());
         int index = indexOf(run, entry.producerId());
-        batches += entry.batchCount();
+        batches += entry.countedBatches();
         if (index >= 0) {
-            batches -= run.set(index, entry).batchCount();
+            batches -= run.set(index, entry).countedBatches();
             return;
         }
         run.add(-index - 1, entry);

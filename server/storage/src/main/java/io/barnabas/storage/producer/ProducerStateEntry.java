@@ -37,6 +37,10 @@ public final class ProducerStateEntry {
     private long[] batches = NO_BATCHES;
 
     private short producerEpoch;
+
+    /** Whether a marker has dropped the batches. In transaction version 2 each does, and the next transaction brings them back. */
+    private boolean hasLostBatches;
+
     private int coordinatorEpoch;
     private long lastTimestamp;
     private long currentTxnFirstOffset;
@@ -116,6 +120,11 @@ public final class ProducerStateEntry {
     /** The number of retained batches, from 0 to 5. */
     int batchCount() {
         return batches.length / LONGS_PER_BATCH;
+    }
+
+    /** The number of batches whose heap is counted. A producer must not be charged for them again with each transaction. */
+    int countedBatches() {
+        return hasLostBatches ? NUM_BATCHES_TO_RETAIN : batchCount();
     }
 
     private BatchMetadata batch(int index) {
@@ -206,6 +215,7 @@ public final class ProducerStateEntry {
     }
 
     void endTransaction(short epoch, int newCoordinatorEpoch, long timestamp) {
+        hasLostBatches |= epoch != producerEpoch && batchCount() > 0;
         adoptEpoch(epoch);
         coordinatorEpoch = newCoordinatorEpoch;
         lastTimestamp = timestamp;

@@ -281,10 +281,10 @@ public final class ProducerStateManager {
         return Optional.ofNullable(producers.get(producerId));
     }
 
-    /** The number of a producer's retained batches; -1 if the producer is unknown. */
+    /** The number of a producer's batches whose heap is counted; -1 if the producer is unknown. */
     public int batchCount(long producerId) {
         ProducerStateEntry entry = producers.get(producerId);
-        return entry == null ? -1 : entry.batchCount();
+        return entry == null ? -1 : entry.countedBatches();
     }
 
     /** Returns a new list of all known producers. The entries themselves may still change. */

@@ -225,6 +225,19 @@ class ProducerStateManagerTest {
     }
 
     @Test
+    void shouldNotCountTheBatchesOfEachTransactionOfVersion2AsGrowth() {
+        // When: the marker has epoch 1
+        append(builder(PRODUCER, 0, 0, 1).transactional(true).build().firstBatch());
+        producers.replay(marker(PRODUCER, ControlRecordType.COMMIT, 0));
+
+        // Then
+        assertEquals(ProducerStateEntry.NUM_BATCHES_TO_RETAIN, producers.batchCount(PRODUCER));
+        assertEquals(ProducerStateEntry.MAX_BYTES, producers.heapBytes());
+        append(builder(PRODUCER, 1, 0, 1).transactional(true).build().firstBatch());
+        assertEquals(ProducerStateEntry.MAX_BYTES, producers.heapBytes());
+    }
+
+    @Test
     void shouldFindProducersWhoseIdsCameInAnyOrder() {
         for (int id : new int[] {5, 9, 1, 7, 3}) {
             append(builder(id, 1, 100 + id, 1).build().firstBatch());
