@@ -22,6 +22,7 @@ import io.barnabas.feature.transaction.rules.ProducerEpochResult;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.feature.transaction.rules.TransactionConfig;
 import io.barnabas.feature.transaction.rules.TransactionFilter;
+import io.barnabas.feature.transaction.rules.TransactionMarker;
 import io.barnabas.feature.transaction.rules.TransactionMarkers;
 import io.barnabas.feature.transaction.rules.TransactionRecords;
 import io.barnabas.feature.transaction.rules.TransactionShard;
@@ -113,10 +114,14 @@ public final class TransactionCoordinator {
     }
 
     private TransactionMarkers markersOf(int partition) {
-        return sender.open((marker, written) -> shards.runAlways(
-                partition,
-                shard -> shard.onMarkersWritten(nowMs(), marker, written),
-                error -> LOG.debug("{}Markers of {} come after the term: {}", prefix, marker, error)));
+        BiConsumer<TransactionMarker, Function<TransactionShard, CoordinatorResult>> report =
+                (marker, event) -> shards.runAlways(
+                        partition,
+                        event,
+                        error -> LOG.debug("{}Markers of {} come after the term: {}", prefix, marker, error));
+        return sender.open(
+                (marker, written) -> report.accept(marker, shard -> shard.onMarkersWritten(nowMs(), marker, written)),
+                marker -> report.accept(marker, shard -> shard.onMarkerOutdated(marker)));
     }
 
     /** Follows the replica manager's partitions, and starts to abort transactions that exceed their timeout. */

@@ -94,9 +94,11 @@ public final class TransactionMarkerSender {
      * Returns the marker sender for one term of a shard.
      *
      * @param written receives partitions that have their marker or no longer need one; on the executor
+     * @param outdated receives a marker whose epoch is too old for a partition, before {@code written} receives that partition
      */
-    public TransactionMarkers open(BiConsumer<TransactionMarker, List<TopicPartition>> written) {
-        return new MarkerTerm(this, written);
+    public TransactionMarkers open(
+            BiConsumer<TransactionMarker, List<TopicPartition>> written, Consumer<TransactionMarker> outdated) {
+        return new MarkerTerm(this, written, outdated);
     }
 
     /** Publishes how many markers wait for a leader. */
@@ -266,8 +268,12 @@ public final class TransactionMarkerSender {
         boolean givenUp = false;
         for (TopicPartition partition : sent.partitions()) {
             Errors error = errors.getOrDefault(partition, Errors.UNKNOWN_SERVER_ERROR);
-            switch (MarkerErrors.of(error)) {
+            switch (MarkerErrors.of(error, sent.marker().version())) {
                 case DONE -> done.add(partition);
+                case OUTDATED -> {
+                    sent.term().onOutdated(sent.marker());
+                    done.add(partition);
+                }
                 case RETRY -> {
                     logRetry(sent, partition, error);
                     again.add(partition);

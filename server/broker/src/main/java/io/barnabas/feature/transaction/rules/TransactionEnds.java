@@ -206,6 +206,17 @@ final class TransactionEnds {
         return maybeComplete(nowMs, marker.transactionalId(), 1);
     }
 
+    void onMarkerOutdated(TransactionMarker marker) {
+        TransactionEntry entry = transactions.find(marker.transactionalId());
+        if (entry != null && entry.awaits(marker) && !entry.isOutdated()) {
+            log.warn(
+                    "A partition knows a later transaction than {}. This coordinator is deposed, or its log has lost"
+                            + " records. It fences the producer, which gets another id when it restarts",
+                    marker);
+            entry.setOutdated();
+        }
+    }
+
     private CoordinatorResult maybeComplete(long nowMs, String transactionalId, int attempt) {
         TransactionEntry entry = transactions.find(transactionalId);
         if (entry == null
@@ -214,7 +225,7 @@ final class TransactionEnds {
                 || !entry.unmarked().isEmpty()) {
             return CoordinatorResult.nothing();
         }
-        return writes.write(entry.metadata().completed(nowMs), () -> {}, error -> {
+        return writes.write(entry.metadata().completed(entry.isOutdated(), nowMs), () -> {}, error -> {
             // No retry: when this broker stops leading, the term cancels its timers.
             if (error != Errors.NONE && !entry.isUncommitted()) {
                 log.debug("Completion of {} is written again: {}", transactionalId, error);

@@ -15,6 +15,9 @@ final class TransactionEntry {
     /** Partitions that still lack their marker. */
     private final Set<TopicPartition> unmarked = new TreeSet<>();
 
+    /** Whether a partition has refused the marker because it knows a later transaction. */
+    private boolean outdated;
+
     TransactionEntry(TransactionMetadata metadata) {
         onRecord(metadata);
     }
@@ -22,6 +25,7 @@ final class TransactionEntry {
     void onRecord(TransactionMetadata written) {
         metadata = written;
         uncommitted = true;
+        outdated = false;
         unmarked.clear();
         if (written.state().isPrepare()) {
             unmarked.addAll(written.partitions());
@@ -68,6 +72,14 @@ final class TransactionEntry {
                 && !uncommitted
                 && marker.producer().equals(metadata.producer())
                 && marker.commit() == (state() == TransactionState.PREPARE_COMMIT);
+    }
+
+    boolean isOutdated() {
+        return outdated;
+    }
+
+    void setOutdated() {
+        outdated = true;
     }
 
     void onMarked(Collection<TopicPartition> partitions) {

@@ -117,9 +117,15 @@ public record TransactionMetadata(
                 NO_PRODUCER_ID);
     }
 
-    /** Returns the state after every partition has its marker. */
-    TransactionMetadata completed(long nowMs) {
-        ProducerIdAndEpoch next = nextProducer();
+    /**
+     * Returns the state after every partition has its marker.
+     *
+     * @param retiresId whether no producer may use the id of the markers again
+     */
+    TransactionMetadata completed(boolean retiresId, long nowMs) {
+        ProducerIdAndEpoch next = retiresId && !isOverflowPending()
+                ? new ProducerIdAndEpoch(producerId, Short.MAX_VALUE)
+                : nextProducer();
         return new TransactionMetadata(
                 transactionalId,
                 next.producerId(),

@@ -150,6 +150,15 @@ public final class TransactionShard implements CoordinatorShard {
         return ends.onMarkersWritten(nowMs, marker, done);
     }
 
+    /**
+     * Notes that a partition knows later epochs than this coordinator, whose log has lost records. The producer id is then useless. So the
+     * transaction completes with the last epoch, and the next InitProducerId gets another id.
+     */
+    public CoordinatorResult onMarkerOutdated(TransactionMarker marker) {
+        ends.onMarkerOutdated(marker);
+        return CoordinatorResult.nothing();
+    }
+
     /** Returns the transactions that have exceeded their timeout, for {@link #abortTimedOut}. */
     public List<String> timedOut(long nowMs) {
         return ends.timedOut(nowMs);

@@ -48,8 +48,9 @@ class TransactionMarkerSenderTest {
     private final TransactionMarkerSender sender = new TransactionMarkerSender(
             new TransactionMarkerSender.Settings(1, (short) 1, 30_000), links, this::endPointOf, metadata, executor);
     private final List<String> written = new ArrayList<>();
-    private final TransactionMarkers markers =
-            sender.open((marker, partitions) -> written.add(marker.transactionalId() + partitions));
+    private final TransactionMarkers markers = sender.open(
+            (marker, partitions) -> written.add(marker.transactionalId() + partitions),
+            marker -> written.add("outdated"));
 
     private EndPoint endPointOf(int broker) {
         BrokerRegistration image = metadata.image().brokers().get(broker);
@@ -298,6 +299,26 @@ class TransactionMarkerSenderTest {
     }
 
     @Test
+    void shouldFinishAMarkerOfVersion2ThatIsTooOldForAPartition() {
+        // Given
+        cluster(List.of(1), 1, 1);
+        markers.send(
+                new TransactionMarker("a", new ProducerIdAndEpoch(1, (short) 3), false, 7, TransactionVersion.V2),
+                List.of(new TopicPartition("t", 0), new TopicPartition("t", 1)));
+        executor.run();
+        link(1).sent.remove().respond(new ApiVersionsResponseData());
+        // When
+        respond(
+                1,
+                partition -> partition.partition() == 0 ? Errors.INVALID_PRODUCER_EPOCH : Errors.NOT_ENOUGH_REPLICAS);
+        executor.advance(1_000);
+        link(1).sent.remove().respond(new ApiVersionsResponseData());
+        respond(1, partition -> Errors.NONE);
+        // Then
+        assertEquals(List.of("outdated", "a[t-0]", "a[t-1]"), written);
+    }
+
+    @Test
     void shouldSendNothingOfATermThatIsOver() {
         // Given
         cluster(List.of(1), 1);
@@ -309,7 +330,7 @@ class TransactionMarkerSenderTest {
         // Then
         assertEquals("", sentTo(1));
         assertEquals(List.of(), written);
-        TransactionMarkers next = sender.open((marker, partitions) -> written.add("next"));
+        TransactionMarkers next = sender.open((marker, partitions) -> written.add("next"), marker -> {});
         next.send(marker(11), List.of(new TopicPartition("t", 0)));
         executor.run();
         assertEquals("11[0] |", sentTo(1));
@@ -322,7 +343,7 @@ class TransactionMarkerSenderTest {
         send(9, 0);
         send(10, 0);
         send(10, 1);
-        sender.open((marker, partitions) -> written.add("other " + partitions))
+        sender.open((marker, partitions) -> written.add("other " + partitions), marker -> {})
                 .send(marker(10), List.of(new TopicPartition("t", 2)));
         executor.run();
         // When

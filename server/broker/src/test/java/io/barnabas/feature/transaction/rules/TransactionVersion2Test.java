@@ -184,6 +184,22 @@ class TransactionVersion2Test {
     }
 
     @Test
+    void shouldReplaceAProducerIdOfWhichAPartitionKnowsLaterEpochs() {
+        // Given
+        assertEquals("100/1", world.endAndRaise("a", FIRST, false));
+
+        // When
+        world.shard().onMarkerOutdated(world.sent.get(0).marker());
+        world.writeAll();
+        world.failOver(true);
+
+        // Then
+        assertEquals("PRODUCER_FENCED", world.join("a", SECOND, "t-0"));
+        assertEquals("101/0", world.init("a"));
+        assertEquals("NONE", world.join("a", AFTER_OVERFLOW, "t-0"));
+    }
+
+    @Test
     void shouldAddWhatAProducerWritesWhileItLeavesVersion2() {
         // Given
         commitFirst();
