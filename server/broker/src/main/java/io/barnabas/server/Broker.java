@@ -285,7 +285,8 @@ public final class Broker {
                 context::brokerClient,
                 () -> controller,
                 dynamicConfig::current,
-                transactionVerifier);
+                transactionVerifier,
+                () -> features.get(CoreFeatures.Levels.class).levels().levels());
     }
 
     private List<RequestHandler<?>> allHandlers(String clusterId) {

@@ -6,6 +6,7 @@ import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.TransactionConfigs;
+import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
  * @param controller this broker's part in the controllership; null while it is starting
  * @param brokerConfigs the configuration in force
  * @param transactionVerifier asks coordinators about transactions
+ * @param levels the levels of the cluster's features
  */
 public record ApiServices(
         ReplicaManager replicaManager,
@@ -39,7 +41,8 @@ public record ApiServices(
         Function<String, BrokerClient> brokerClients,
         Supplier<Controller> controller,
         Supplier<BrokerConfigs> brokerConfigs,
-        TransactionVerifier transactionVerifier) {
+        TransactionVerifier transactionVerifier,
+        Supplier<FeatureLevels> levels) {
     /** Whether this broker is the active controller now. */
     public boolean isController() {
         Controller current = controller.get();
@@ -50,7 +53,12 @@ public record ApiServices(
         return brokerConfigs.get().effective();
     }
 
+    /**
+     * Whether transactions of version 1 are verified. They always are once {@code transaction.version} has been set. A Java producer can
+     * leave version 2 in the middle of a transaction, and only the verification then adds its last partitions.
+     */
     public boolean verifiesTransactions() {
-        return config().get(TransactionConfigs.TRANSACTION_PARTITION_VERIFICATION_ENABLE);
+        return config().get(TransactionConfigs.TRANSACTION_PARTITION_VERIFICATION_ENABLE)
+                || levels.get().transactionsEpoch() != 0;
     }
 }

@@ -113,7 +113,7 @@ final class MetadataCluster {
                         : onCreation(
                                 (NewTopic) ((Collection<?>) args[0]).iterator().next()));
         return new ApiServices(
-                null, cache, null, (TopicAdmin) store, null, (ConfigStore) store, null, null, null, null);
+                null, cache, null, (TopicAdmin) store, null, (ConfigStore) store, null, null, null, null, null);
     }
 
     private Map<String, CompletableFuture<?>> onCreation(NewTopic topic) {

@@ -234,7 +234,8 @@ public final class TestBroker implements AutoCloseable {
                 context::brokerClient,
                 () -> controller,
                 () -> configs,
-                verifier);
+                verifier,
+                () -> levels.levels());
     }
 
     private EndPoint endPoint(int broker) {

@@ -41,7 +41,7 @@ public final class TransactionConfigs {
                     "transaction.partition.verification.enable",
                     true,
                     LOW,
-                    "Check with the coordinator that a partition belongs to the transaction.")
+                    "Check with the coordinator that a partition belongs to the transaction. Always on once transaction.version has been set.")
             .clusterWide();
     public static final ConfigKey<Integer> TRANSACTION_REMOVE_EXPIRED_TRANSACTION_CLEANUP_INTERVAL_MS = int32(
                     "transaction.remove.expired.transaction.cleanup.interval.ms",
