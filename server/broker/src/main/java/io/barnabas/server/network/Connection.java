@@ -237,7 +237,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     private void add(InFlightRequest request) {
         orderer.add(request);
-        levels.onRequest(request.apiKey(), request.apiVersion(), request.request());
         metrics.onReceived();
         receiveAllocator.onRequest();
         timer.begin(request);

@@ -11,9 +11,11 @@ import java.util.function.Supplier;
  * connect, and one new connection is enough. So only those to a transaction coordinator are watched. Used on the event loop.
  */
 final class LevelWatch {
-    // The versions that Kafka 3.8 has added. A client that sends older ones cannot use the feature.
-    private static final short FIRST_INIT_PRODUCER_ID = 5;
-    private static final short FIRST_END_TXN = 4;
+    // The newest versions of Kafka 3.9's clients. A client that sends older ones cannot use the feature.
+    private static final short INIT_PRODUCER_ID_VERSION = 5;
+    private static final short ADD_PARTITIONS_VERSION = 3;
+    private static final short ADD_OFFSETS_VERSION = 4;
+    private static final short END_TXN_VERSION = 4;
 
     private final Supplier<FeatureLevels> levels;
     /** The epoch that the client has seen at least. A client that never asks misses nothing. */
@@ -25,15 +27,26 @@ final class LevelWatch {
         this.levels = levels;
     }
 
-    /** Call before the request is handled. */
-    void onRequest(ApiKeys api, short version, ApiMessage request) {
+    /**
+     * Notes a request, and returns whether its client must reconnect and send it again. A producer must not start, or begin a transaction,
+     * with an old level: {@code check-transactions} takes both as proof that it knows the new one.
+     */
+    boolean refuses(ApiKeys api, short version, ApiMessage request) {
         if (api == ApiKeys.API_VERSIONS) {
             knownEpoch = levels.get().epoch();
-        } else if (api == ApiKeys.END_TXN) {
-            isTransactional |= version >= FIRST_END_TXN;
-        } else if (request instanceof InitProducerIdRequestData init) {
-            isTransactional |= version >= FIRST_INIT_PRODUCER_ID && init.transactionalId() != null;
         }
+        boolean begins =
+                switch (api) {
+                    case INIT_PRODUCER_ID ->
+                        version >= INIT_PRODUCER_ID_VERSION
+                                && ((InitProducerIdRequestData) request).transactionalId() != null;
+                    // Only brokers send later versions.
+                    case ADD_PARTITIONS_TO_TXN -> version == ADD_PARTITIONS_VERSION;
+                    case ADD_OFFSETS_TO_TXN -> version >= ADD_OFFSETS_VERSION;
+                    default -> false;
+                };
+        isTransactional |= begins || (api == ApiKeys.END_TXN && version >= END_TXN_VERSION);
+        return begins && needsReconnect();
     }
 
     boolean needsReconnect() {

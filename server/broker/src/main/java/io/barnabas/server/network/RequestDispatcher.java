@@ -155,7 +155,8 @@ final class RequestDispatcher {
     }
 
     private void begin(Connection connection, InFlightRequest request, ByteBuf frame) {
-        if (plugins != null && plugins.dispatch(request, unreadBody(request, frame))) {
+        boolean mustReconnect = connection.levels.refuses(request.apiKey(), request.apiVersion(), request.request());
+        if (!mustReconnect && plugins != null && plugins.dispatch(request, unreadBody(request, frame))) {
             return;
         }
         request.audit(handlers.auditor());
@@ -164,7 +165,12 @@ final class RequestDispatcher {
         }
         try {
             connection.onBegun(request);
-            request.handler().handle(request, request.request());
+            if (mustReconnect) {
+                connection.drain();
+                request.noResponse();
+            } else {
+                request.handler().handle(request, request.request());
+            }
         } catch (RuntimeException | Error e) {
             request.onStepFailure(e);
             Failures.triage(e);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualTime;
+import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.EndTxnRequestData;
 import io.barnabas.common.message.EndTxnResponseData;
@@ -38,11 +39,11 @@ class LevelWatchTest {
     void shouldReconnectOnlyProducersThatMayUseTheFeature(ApiKeys api, short version, String id, boolean expected) {
         // Given
         LevelWatch watch = new LevelWatch(() -> levels);
-        watch.onRequest(ApiKeys.API_VERSIONS, (short) 4, new ApiVersionsRequestData());
+        watch.refuses(ApiKeys.API_VERSIONS, (short) 4, new ApiVersionsRequestData());
         ApiMessage request = api == ApiKeys.END_TXN
                 ? new EndTxnRequestData().setTransactionalId(id)
                 : new InitProducerIdRequestData().setTransactionalId(id);
-        watch.onRequest(api, version, request);
+        watch.refuses(api, version, request);
 
         // When another feature changes, then
         levels = levels(2, 0);
@@ -53,7 +54,7 @@ class LevelWatchTest {
         assertEquals(expected, watch.needsReconnect());
 
         // When the client asks again, then
-        watch.onRequest(ApiKeys.API_VERSIONS, (short) 4, new ApiVersionsRequestData());
+        watch.refuses(ApiKeys.API_VERSIONS, (short) 4, new ApiVersionsRequestData());
         assertEquals(false, watch.needsReconnect());
     }
 
@@ -81,6 +82,31 @@ class LevelWatchTest {
             producer.receive(ApiKeys.END_TXN, (short) 4, 2, new EndTxnResponseData());
             assertTrue(producer.isClosedByServer());
             assertEquals(TestSocketServer.CLUSTER_ID, other.requestMetadata(2).clusterId());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INIT_PRODUCER_ID, 5", "ADD_PARTITIONS_TO_TXN, 3", "ADD_OFFSETS_TO_TXN, 4"})
+    void shouldNotLetAProducerStartOrBeginATransactionWithAnOldLevel(ApiKeys api, short version) throws Exception {
+        ApiMessage request = api == ApiKeys.INIT_PRODUCER_ID
+                ? new InitProducerIdRequestData().setTransactionalId("id")
+                : ApiMessages.newRequest(api);
+        try (TestSocketServer broker = new TestSocketServer.Builder()
+                        .manualSweeps(new ManualTime())
+                        .levels(() -> levels)
+                        .with(api, false, (context, ignored) -> context.respond(ApiMessages.newResponse(api)))
+                        .start();
+                TestClient early = connect(broker)) {
+            // When
+            levels = levels(2, 2);
+            early.send(TestClient.frame(api, version, 2, request));
+
+            // Then
+            assertTrue(early.isClosedByServer());
+            try (TestClient again = connect(broker)) {
+                again.send(TestClient.frame(api, version, 2, request));
+                again.receive(api, version, 2, ApiMessages.newResponse(api));
+            }
         }
     }
 
