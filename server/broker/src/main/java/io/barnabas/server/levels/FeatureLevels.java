@@ -10,15 +10,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param levels a feature that is missing has never been on. One with level 0 was disabled
  * @param epoch increases with every change; 0 before the first
- * @param transactionsEpoch the epoch at which {@code transaction.version} was last set, which is that time in ms; 0 if it never was
+ * @param transactionsEpoch the epoch at which {@code transaction.version} was last set; 0 if it never was
+ * @param transactionsTimeMs the time of that, ms since 1970. The epoch can be later, because it never falls after a clock was ahead
  * @param transactionsObstacle the reason why a broker has switched {@code transaction.version} off; null once an operator has set it
  */
 public record FeatureLevels(
-        Map<ClusterFeature, Short> levels, long epoch, long transactionsEpoch, @Nullable String transactionsObstacle) {
-    public static final FeatureLevels NONE = new FeatureLevels(Map.of(), 0, 0, null);
+        Map<ClusterFeature, Short> levels,
+        long epoch,
+        long transactionsEpoch,
+        long transactionsTimeMs,
+        @Nullable String transactionsObstacle) {
+    public static final FeatureLevels NONE = new FeatureLevels(Map.of(), 0, 0, 0, null);
 
     private static final String EPOCH = "epoch";
     private static final String TRANSACTIONS_EPOCH = "transactions.epoch";
+    private static final String TRANSACTIONS_TIME = "transactions.time";
     private static final String TRANSACTIONS_OBSTACLE = "transactions.obstacle";
 
     public short of(ClusterFeature feature) {
@@ -38,6 +44,7 @@ public record FeatureLevels(
                 levels,
                 Long.parseLong(stored.getOrDefault(EPOCH, "0")),
                 Long.parseLong(stored.getOrDefault(TRANSACTIONS_EPOCH, "0")),
+                Long.parseLong(stored.getOrDefault(TRANSACTIONS_TIME, "0")),
                 stored.get(TRANSACTIONS_OBSTACLE));
     }
 
@@ -55,6 +62,7 @@ public record FeatureLevels(
             String epoch = Long.toString(Math.max(next, nowMs));
             changed.put(EPOCH, epoch);
             changed.put(TRANSACTIONS_EPOCH, epoch);
+            changed.put(TRANSACTIONS_TIME, Long.toString(nowMs));
             changed.remove(TRANSACTIONS_OBSTACLE);
         } else if (!changed.equals(stored)) {
             changed.put(EPOCH, Long.toString(next));

@@ -277,6 +277,7 @@ class ClusterFeaturesTest {
                 Stream.of(lost, restored, withLateClock)
                         .map(stored -> FeatureLevels.decode(stored).epoch())
                         .toList());
+        assertEquals(5, FeatureLevels.decode(withLateClock).transactionsTimeMs());
     }
 
     @Test

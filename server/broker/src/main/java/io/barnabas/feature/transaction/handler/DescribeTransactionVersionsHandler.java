@@ -31,7 +31,7 @@ public final class DescribeTransactionVersionsHandler {
                     FeatureLevels levels = features.get();
                     TopicImage topic = metadata.image().topic(InternalTopics.TRANSACTION_STATE);
                     return coordinator
-                            .describeVersions(levels.transactionsEpoch())
+                            .describeVersions(levels.transactionsTimeMs())
                             .thenApplyAsync(
                                     found -> hideIds(context, found)
                                             .setLevel(levels.of(ClusterFeature.TRANSACTIONS))

@@ -52,7 +52,9 @@ class DescribeTransactionVersionsHandlerTest {
 
     private void switchOff() {
         fixture.time.pass(1, TimeUnit.SECONDS);
-        levels = FeatureLevels.decode(Map.of("transactions.epoch", "" + fixture.coordinator.nowMs()));
+        // The epoch is far ahead, as if the clock had been wrong at an earlier switch.
+        levels = FeatureLevels.decode(
+                Map.of("transactions.epoch", "9000000000000", "transactions.time", "" + fixture.coordinator.nowMs()));
         fixture.time.pass(1, TimeUnit.SECONDS);
     }
 
