@@ -20,7 +20,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -66,9 +65,6 @@ public final class ClusterFeatures implements ConfigChangeListener {
     /** The obstacles of enabled features that the log has named. */
     private Map<String, String> warned = Map.of();
 
-    /** Whether a broker may have joined that cannot serve {@code transaction.version}. */
-    private final AtomicBoolean mustCheckTransactions = new AtomicBoolean();
-
     public ClusterFeatures(
             KafkaConfig config,
             ClusterCoordination coordination,
@@ -94,9 +90,9 @@ public final class ClusterFeatures implements ConfigChangeListener {
                         .getAndSet(image.brokers().keySet())
                         .containsAll(image.brokers().keySet());
                 scheduler.execute(() -> {
-                    mustCheckTransactions.compareAndSet(false, joined);
-                    check();
+                    checkWaiting();
                     if (joined) {
+                        checkTransactions();
                         warnOfObstacles(groups);
                     }
                 });
@@ -197,9 +193,12 @@ public final class ClusterFeatures implements ConfigChangeListener {
         return CompletableFuture.allOf(checkTransactions(), checkWaiting());
     }
 
-    /** Disables {@code transaction.version} if a registered broker does not offer it. */
+    /**
+     * Disables {@code transaction.version} if a registered broker does not offer it. It also runs periodically, because a broker can join
+     * during an operator's change, or take an id that the controller has never announced as gone.
+     */
     private CompletableFuture<Void> checkTransactions() {
-        if (levels.of(ClusterFeature.TRANSACTIONS) == 0 || !mustCheckTransactions.getAndSet(false)) {
+        if (levels.of(ClusterFeature.TRANSACTIONS) == 0) {
             return CompletableFuture.completedFuture(null);
         }
         String name = ClusterFeature.TRANSACTIONS.featureName();
@@ -212,7 +211,6 @@ public final class ClusterFeatures implements ConfigChangeListener {
                             : store(stored -> FeatureLevels.withoutTransactions(stored, obstacle, time.milliseconds()));
                 })
                 .exceptionally(thrown -> {
-                    mustCheckTransactions.set(true);
                     LOG.warn("Could not check whether {} can stay on. Trying again later: {}", name, thrown.toString());
                     return null;
                 });
@@ -321,8 +319,6 @@ public final class ClusterFeatures implements ConfigChangeListener {
             boolean setsTransactions = next.transactionsEpoch() != levels.transactionsEpoch();
             levels = next;
             LOG.info("The levels of the cluster's features are {}", new TreeMap<>(stored));
-            // A broker can join between an operator's check and the write.
-            mustCheckTransactions.compareAndSet(false, setsTransactions);
             if (setsTransactions && next.transactionsObstacle() != null) {
                 LOG.warn(
                         "The feature transaction.version was switched off, because {}. A delayed request can tear a"

@@ -49,6 +49,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,7 +61,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Brokers on the store in memory, which answers at once. */
 class ClusterFeaturesTest {
     private final InMemoryMetadataServer server = new InMemoryMetadataServer(Runnable::run, () -> 0);
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
+    private final List<Runnable> periodicChecks = new ArrayList<>();
+    private final ScheduledExecutorService scheduler = new ScheduledThreadPoolExecutor(1) {
+        @Override
+        public ScheduledFuture<?> scheduleWithFixedDelay(Runnable check, long first, long delay, TimeUnit unit) {
+            periodicChecks.add(check);
+            return super.scheduleWithFixedDelay(check, first, delay, unit);
+        }
+    };
     private final MetadataCache metadata = new MetadataCache();
     private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -303,6 +313,29 @@ class ClusterFeaturesTest {
         // When the operator accepts it, then
         assertNull(broker.update(TRANSACTIONS, 0, 2));
         assertNull(broker.features().levels().transactionsObstacle());
+    }
+
+    @Test
+    void shouldSwitchTransactionsOffWhenApacheTakesAnIdThatWasNeverAnnouncedAsGone() throws Exception {
+        // Given
+        Started broker = start(1);
+        Started replaced = start(2);
+        broker.update(TRANSACTIONS, 2, 1);
+        announce(1, 2);
+
+        // When our broker restarts, then
+        replaced.coordination().close();
+        periodicChecks.get(0).run();
+        replaced = start(2);
+        periodicChecks.get(0).run();
+        assertTrue(broker.features().isOn(TRANSACTIONS));
+
+        // When, then
+        replaced.coordination().close();
+        startApache(2);
+        announce(1, 2);
+        periodicChecks.get(0).run();
+        assertFalse(broker.features().isOn(TRANSACTIONS));
     }
 
     /** Sends the live brokers as the controller does, and waits for the check that follows. */
