@@ -84,7 +84,7 @@ final class ClientsReport extends Report {
             columns.add(new Column<>("REASON", row -> row.exposureText(isFeatureOn)));
         }
         columns.add(new Column<>("TOPICS", row -> row.topicsText(MAX_TOPICS)));
-        if (rows.stream().anyMatch(row -> row.lastError() != null)) {
+        if (!options.exposed && rows.stream().anyMatch(row -> row.lastError() != null)) {
             columns.add(new Column<>("CAUSE", row -> row.lastError() == null ? "" : row.lastError()));
         }
         return columns;

@@ -176,7 +176,10 @@ class ClientsCommandTest {
 
         // When
         onFirst.add(client("carol", "rdkafka", 2).setEndTxnVersion((short) 1));
-        onFirst.add(client("dave", "java", 1).setEndTxnVersion((short) 4));
+        onFirst.add(client("dave", "java", 1)
+                .setEndTxnVersion((short) 4)
+                .setErrorRate(2)
+                .setLastError(Errors.CONCURRENT_TRANSACTIONS.code()));
         onFirst.add(client("erin", "switched", 1).setEndTxnVersion((short) 5));
         onSecond.add(client("erin", "switched", 1).setEndTxnVersion((short) 4).setEndTxnAgeMs(9));
 
