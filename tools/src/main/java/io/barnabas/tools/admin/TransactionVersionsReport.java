@@ -24,7 +24,7 @@ final class TransactionVersionsReport extends Report {
 
     private static final String ADVICE =
             """
-            A running Java producer has version 1 from its second transaction after the switch. Restart the
+            Once the feature is off, a Java producer leaves this list within three transactions. Restart the
             others, such as franz-go's, and those that stay idle. The id of a stopped application stays in
             this list until it expires. Name it in --ignore, and also that of a client without version 2.""";
 
