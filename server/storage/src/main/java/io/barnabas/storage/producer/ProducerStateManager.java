@@ -112,7 +112,8 @@ public final class ProducerStateManager {
                     "The marker of producer " + batch.producerId() + " in " + topicPartition
                             + " is late: the next transaction has begun with its epoch " + batch.producerEpoch());
         }
-        if (origin == AppendOrigin.CLIENT && !batch.isControlBatch()) {
+        // While a transaction is open, a verification belongs to the next epoch.
+        if (origin == AppendOrigin.CLIENT && !batch.isControlBatch() && !isOpen(entry, batch.producerEpoch())) {
             throwIfOvertaking(batch, firstOffset);
         }
     }

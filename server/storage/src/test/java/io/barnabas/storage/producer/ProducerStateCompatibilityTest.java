@@ -135,7 +135,12 @@ class ProducerStateCompatibilityTest {
             VerificationGuard guard = wraps
                     ? null
                     : ours.startVerification(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), now);
-            if (guard != null) {
+            // Kafka 3.9 never verifies while a transaction is open. We do for a newer epoch, which must not disturb the
+            // open one.
+            if (guard != null
+                    && ours.lastEntry(batch.producerId())
+                            .filter(ProducerStateEntry::hasOngoingTransaction)
+                            .isEmpty()) {
                 theirs.maybeCreateVerificationStateEntry(
                         batch.producerId(), batch.baseSequence(), batch.producerEpoch());
             }
