@@ -155,7 +155,7 @@ final class MetadataStep implements Step {
             if (!leaderless.isEmpty()) {
                 advice.add(
                         counted(leaderless.size(), "partition") + " without a leader (" + some(leaderless)
-                                + "): clients cannot read or write them. Up to three are explained below; --topic selects a topic.");
+                                + "): clients cannot read or write them. Up to three are explained below. Choose their topic with --topic.");
             }
             if (!lagging.isEmpty()) {
                 advice.add(counted(lagging.size(), "partition") + " with fewer in-sync replicas than replicas ("
