@@ -49,7 +49,7 @@ public final class SimulatedCluster {
         this.checker = new Checker(histories, transactions, queue, hooks.checksStandbys());
         this.witness = new ClientWitness(histories, transactions, queue);
         TransactionalWitness transactional = new TransactionalWitness(transactions, witness, queue);
-        network.observeArrivals(transactional::onArrived);
+        network.observeHandling(transactional::onHandling);
         this.witnesses = new Witnesses(witness, transactional);
     }
 

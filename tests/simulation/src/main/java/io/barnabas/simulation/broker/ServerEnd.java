@@ -108,6 +108,7 @@ public final class ServerEnd implements SimConnection.End {
         ApiMessage request = Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());
         Context context = new Context(frame, handler, request);
         outstanding.add(context);
+        connection.onHandling(frame);
         if (!handler.pipelined(request) || context.usage != null && context.usage.isDelayed()) {
             blocking = context;
         }

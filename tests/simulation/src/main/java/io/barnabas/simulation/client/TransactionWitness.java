@@ -35,7 +35,7 @@ public interface TransactionWitness {
     /** A running producer has changed to this version. */
     void onSwitched(TransactionVersion version);
 
-    /** Returns how many InitProducerId requests without an epoch have reached a broker. Each may fence the id's producer. */
+    /** Returns how many InitProducerId requests without an epoch the brokers have handled. Each may fence the id's producer. */
     int claims(String transactionalId);
 
     /**

@@ -97,8 +97,8 @@ public final class TransactionalWitness implements TransactionWitness {
         transactions.count("switches to " + version);
     }
 
-    /** A request has reached a broker. */
-    public void onArrived(Frame frame) {
+    /** A broker begins to handle a request. */
+    public void onHandling(Frame frame) {
         if (frame.apiKey() == ApiKeys.INIT_PRODUCER_ID.id) {
             var request =
                     (InitProducerIdRequestData) Codec.decodeRequest(frame.apiKey(), frame.version(), frame.body());

@@ -58,12 +58,7 @@ public final class SimConnection {
 
     public void toServer(String what, Frame frame) {
         network.onSending(this, frame);
-        there.send(
-                what,
-                () -> reader.onReadable(this, () -> {
-                    network.onArrived(frame);
-                    serverEnd.onFrame(frame);
-                }));
+        there.send(what, () -> reader.onReadable(this, () -> serverEnd.onFrame(frame)));
     }
 
     /** The next requests do not arrive before {@link #resume}, even if the client closes the connection. */
@@ -145,5 +140,10 @@ public final class SimConnection {
     @Override
     public String toString() {
         return "connection from " + client + " to " + server;
+    }
+
+    /** The server begins to handle a request. That can be long after its arrival, because it waits for earlier ones. */
+    public void onHandling(Frame frame) {
+        network.onHandling(frame);
     }
 }

@@ -28,7 +28,7 @@ public final class SimNetwork {
     private BiConsumer<SimConnection, Frame> requestObserver = (connection, frame) -> {};
     private BiConsumer<SimConnection, Frame> responseObserver = (connection, frame) -> {};
 
-    private Consumer<Frame> arrivalObserver = frame -> {};
+    private Consumer<Frame> handlingObserver = frame -> {};
     private Consumer<SimConnection> closeObserver = connection -> {};
     private CallObserver callObserver = (client, request) -> () -> {};
     private int restores;
@@ -154,9 +154,9 @@ public final class SimNetwork {
         requestObserver = observer;
     }
 
-    /** The observer sees each request that reaches its server. */
-    public void observeArrivals(Consumer<Frame> observer) {
-        arrivalObserver = observer;
+    /** The observer sees each request when a broker begins to handle it. */
+    public void observeHandling(Consumer<Frame> observer) {
+        handlingObserver = observer;
     }
 
     /** The observer sees each response as it leaves its server, also one that never arrives. */
@@ -185,8 +185,8 @@ public final class SimNetwork {
         requestObserver.accept(connection, frame);
     }
 
-    void onArrived(Frame frame) {
-        arrivalObserver.accept(frame);
+    void onHandling(Frame frame) {
+        handlingObserver.accept(frame);
     }
 
     void onClosingByServer(SimConnection connection) {
