@@ -50,6 +50,9 @@ class OptionNamesIT {
             "kafka-dump-log.sh", List.of("--broker-config=", "--key-file="),
             "kafka-e2e-latency.sh", List.of("--help"));
 
+    /** Our additions to the subcommands of Apache's commands. */
+    private static final Set<String> ADDED_SUBCOMMANDS = Set.of("kafka-features.sh check-transactions");
+
     /** Apache ignores the optional argument of this option. Ours is a flag, and a word after it is ignored too. */
     private static final String ONE_TIME = "--one-time";
 
@@ -67,6 +70,7 @@ class OptionNamesIT {
         List<Help> ours = Help.scripts().parallelStream()
                 .filter(script -> !NOT_IN_APACHE.contains(script))
                 .flatMap(script -> Help.of(work, script).stream())
+                .filter(help -> !ADDED_SUBCOMMANDS.contains(help.command()))
                 .toList();
         Map<String, List<String>> apache = apacheHelp(ours);
         return ours.stream()
@@ -90,7 +94,9 @@ class OptionNamesIT {
                 .map(APACHE_SUBCOMMAND::matcher)
                 .filter(Matcher::matches)
                 .forEach(line -> subcommands.add(line.group(1)));
-        assertEquals(subcommands, new TreeSet<>(ours.subcommands()), ours.command());
+        Set<String> ourSubcommands = new TreeSet<>(ours.subcommands());
+        ourSubcommands.removeIf(name -> ADDED_SUBCOMMANDS.contains(ours.command() + " " + name));
+        assertEquals(subcommands, ourSubcommands, ours.command());
     }
 
     /** Returns the names in an option table. An equals sign follows those that take an argument. */
