@@ -2,12 +2,12 @@
 
 import threading
 
-from contract import Record, run
+from contract import Record, run, wait
 from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, TopicPartition
 from kafka.consumer.subscription_state import ConsumerRebalanceListener
 from kafka.coordinator.assignors.cooperative_sticky import CooperativeStickyAssignor
 from kafka.coordinator.assignors.range import RangePartitionAssignor
-from kafka.errors import KafkaError
+from kafka.errors import KafkaError, NodeNotReadyError
 from kafka.net.sasl.oauth import AbstractTokenProvider
 from kafka.structs import OffsetAndMetadata
 
@@ -85,7 +85,15 @@ class KafkaPython:
         self.admin = KafkaAdminClient(**self.connection, bootstrap_timeout_ms=5_000)
 
     def create_topic(self, topic, partitions):
-        self.admin.create_topics({topic: {"num_partitions": partitions, "replication_factor": 1}}, wait_for_metadata=True)
+        def created():
+            try:
+                self.admin.create_topics({topic: {"num_partitions": partitions, "replication_factor": 1}}, wait_for_metadata=True)
+                return True
+            except NodeNotReadyError:
+                # After the broker's restart, this client may still wait to reconnect. It sends nothing then, and does not retry.
+                return False
+
+        wait("the admin client has reconnected", created)
 
     def produce(self, topic, records, codec="none", idempotent=False, limit=1_000_000):
         sender = Sender(self.connection, topic, compression_type=None if codec == "none" else codec,
