@@ -68,7 +68,16 @@ public final class MessageReader {
 
     /** Reads a message that did not come from a connection, such as a record's key or value. */
     public MessageReader(ByteBuffer bytes) {
-        this(Unpooled.wrappedBuffer(bytes));
+        this(wrap(bytes));
+    }
+
+    /** Netty would make a slice of an array, which adds an indirection to each read of a field. */
+    private static ByteBuf wrap(ByteBuffer bytes) {
+        if (!bytes.hasArray() || !bytes.hasRemaining()) {
+            return Unpooled.wrappedBuffer(bytes);
+        }
+        int start = bytes.arrayOffset() + bytes.position();
+        return Unpooled.wrappedBuffer(bytes.array()).setIndex(start, start + bytes.remaining());
     }
 
     /** Refuses a message with more bytes of text than this. Text is copied to the heap, and records are not. */

@@ -170,7 +170,11 @@ public final class RecordBatch implements Iterable<Record> {
 
     static long crc32c(ByteBuffer buffer, int start, int size) {
         CRC32C crc = new CRC32C();
-        crc.update(buffer.slice(start + ATTRIBUTES_OFFSET, size - ATTRIBUTES_OFFSET));
+        if (buffer.hasArray()) {
+            crc.update(buffer.array(), buffer.arrayOffset() + start + ATTRIBUTES_OFFSET, size - ATTRIBUTES_OFFSET);
+        } else {
+            crc.update(buffer.slice(start + ATTRIBUTES_OFFSET, size - ATTRIBUTES_OFFSET));
+        }
         return crc.getValue();
     }
 

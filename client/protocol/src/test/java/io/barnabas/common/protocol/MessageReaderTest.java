@@ -44,6 +44,21 @@ class MessageReaderTest {
     }
 
     @Test
+    void shouldReadOnlyTheRemainingPartOfAnArray() {
+        // Given
+        ByteBuffer part =
+                ByteBuffer.wrap(new byte[] {1, 2, 3, 4, 5}).slice(1, 3).position(1);
+
+        // When
+        MessageReader reader = new MessageReader(part);
+
+        // Then
+        assertEquals(0x0304, reader.readShort("v"));
+        assertThrows(SchemaException.class, () -> reader.readByte("next"));
+        assertEquals(1, part.position());
+    }
+
+    @Test
     void shouldRefuseVarintsOfMoreThanFiveBytes() {
         assertThrows(SchemaException.class, () -> reader("ffffffffff01").readUnsignedVarint("v"));
         assertThrows(SchemaException.class, () -> reader("ffff").readUnsignedVarint("v"));

@@ -93,13 +93,13 @@ public final class RecordSerde {
 
     private static short readInto(ApiMessage message, ByteBuffer bytes, boolean isKey) {
         String what = isKey ? "key" : "value";
-        ByteBuf in = Unpooled.wrappedBuffer(bytes);
-        if (in.readableBytes() < Short.BYTES) {
-            throw new SchemaException("A record's " + what + " of " + in.readableBytes() + " bytes has no version");
+        if (bytes.remaining() < Short.BYTES) {
+            throw new SchemaException("A record's " + what + " of " + bytes.remaining() + " bytes has no version");
         }
-        short version = in.readShort();
+        MessageReader reader = new MessageReader(bytes);
+        short version = reader.readShort("version");
         try {
-            message.read(new MessageReader(in), isKey ? fieldsVersion(message, version) : version);
+            message.read(reader, isKey ? fieldsVersion(message, version) : version);
         } catch (UnsupportedVersionException e) {
             throw new SchemaException("A record's " + what + " has version " + version + ", which is not known");
         }
