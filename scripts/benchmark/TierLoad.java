@@ -31,7 +31,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  *   <li>{@code write TOPIC PARTITIONS MB SEGMENT_MB} fills a topic without tiering. {@code upload TOPIC PARTITIONS} turns it on, and gives
  *       the ms until all was copied.
  *   <li>{@code produce TOPIC} starts a producer, and {@code stop TOPIC} gives the 99th percentile of its latency in microseconds.
- *   <li>{@code read TOPIC PARTITIONS}: the bytes and the ms of a default consumer, and the ms until each partition had given a record.
+ *   <li>{@code read TOPIC PARTITIONS [MB_PER_SECOND]}: the bytes and the ms of a default consumer that takes at most this rate, and the ms
+ *       until each partition had given a record.
  *   <li>{@code first-committed TOPIC}: the ms until the first record with {@code read_committed}.
  *   <li>{@code delete TOPIC}
  * </ul>
@@ -80,10 +81,11 @@ public final class TierLoad {
                 isProducing = false;
                 return p99.get();
             case "read":
-                Read read = read(bootstrap, partitions(topic, words[3]), "read_uncommitted", READ_MS);
+                long bytesPerMs = words.length > 4 ? 1000 * Long.parseLong(words[4]) : Long.MAX_VALUE;
+                Read read = read(bootstrap, partitions(topic, words[3]), "read_uncommitted", READ_MS, bytesPerMs);
                 return read.bytes() + " " + read.ms() + " " + read.firstMs();
             case "first-committed":
-                return read(bootstrap, partitions(topic, "1"), "read_committed", 0)
+                return read(bootstrap, partitions(topic, "1"), "read_committed", 0, Long.MAX_VALUE)
                         .firstMs();
             default:
                 try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
@@ -194,7 +196,9 @@ public final class TierLoad {
 
     private record Read(long bytes, long ms, long firstMs) {}
 
-    private static Read read(String bootstrap, List<TopicPartition> partitions, String isolation, long maxMs) {
+    private static Read read(
+            String bootstrap, List<TopicPartition> partitions, String isolation, long maxMs, long bytesPerMs)
+            throws InterruptedException {
         Map<String, Object> config =
                 Map.of("bootstrap.servers", bootstrap, "isolation.level", isolation, "auto.offset.reset", "none");
         try (var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
@@ -212,6 +216,7 @@ public final class TierLoad {
                 records.partitions().forEach(partition -> firstMs.putIfAbsent(partition, nowMs() - startMs));
                 left -= records.count();
                 bytes += (long) records.count() * RECORD_BYTES;
+                Thread.sleep(Math.max(0, startMs + bytes / bytesPerMs - nowMs()));
             }
             return new Read(bytes, nowMs() - startMs, firstMs.values().stream().reduce(0L, Math::max));
         }

@@ -18,6 +18,9 @@ SEGMENT_MB = 16
 DELAY_MS = 50
 SMALL_SEGMENTS = 100
 ALONE_SECONDS = 2
+# Both products reach this rate. At its own top speed, the faster one leaves less of the machine to the producer.
+EQUAL_MB_PER_SECOND = 10
+EQUAL_SECONDS = 5
 # Segments are copied and deleted at once. The listener is for Apache's metadata manager.
 SETTINGS = """remote.log.metadata.manager.listener.name=PLAINTEXT
 rlmm.config.remote.log.metadata.topic.num.partitions=1
@@ -44,6 +47,8 @@ def run(bench):
     with client(bench) as load, client(bench) as producer, brokers(bench.products, bench.zookeeper, "plugin", slow_plugin):
         bench.note(f"{label}: a consumer of {PARTITIONS} partitions, and a producer beside it")
         bench.rounds(lambda product, number: measure(product, load, producer, f"old-{number}", bench.options.megabytes, label))
+        bench.note(f"{label}: the same at {EQUAL_MB_PER_SECOND} MB/s")
+        bench.rounds(lambda product, number: measure_at_equal_rates(product, load, producer, f"paced-{number}", label))
         bench.note(f"{label}: read_committed before {SMALL_SEGMENTS} segments")
         for product in bench.products:
             bench.record(product, measure_committed(product, load, label))
@@ -96,7 +101,19 @@ def measure(product, load, producer, topic, megabytes, label):
             f"{label}: first record of the last partition, ms": first_ms,
             f"{label}: broker CPU s per GB read, with the producer": cpu_seconds / (read_bytes / loads.GB),
             f"{label}: producer alone, p99 ms": alone_us / 1000,
-            f"{label}: producer beside the consumer, p99 ms": beside_us / 1000}
+            f"{label}: producer beside the consumer at its top speed, p99 ms": beside_us / 1000}
+
+
+def measure_at_equal_rates(product, load, producer, topic, label):
+    ask(product, load, "fill", topic, PARTITIONS, EQUAL_MB_PER_SECOND * EQUAL_SECONDS, SEGMENT_MB)
+    os.sync()
+    ask(product, producer, "produce", "new")
+    read_bytes, ms, _ = ask(product, load, "read", topic, PARTITIONS, EQUAL_MB_PER_SECOND)
+    [beside_us] = ask(product, producer, "stop", "new")
+    ask(product, load, "delete", topic)
+    if read_bytes / ms / 1000 < 0.8 * EQUAL_MB_PER_SECOND:
+        raise RuntimeError(f"{product.name} delivered only {read_bytes / ms / 1000:.1f} MB/s, so the rates are not equal")
+    return {f"{label}: producer beside a consumer of {EQUAL_MB_PER_SECOND} MB/s, p99 ms": beside_us / 1000}
 
 
 def measure_committed(product, load, label):
