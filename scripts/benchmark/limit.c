@@ -1,10 +1,9 @@
-// The least that a broker can do: move batches between a socket and the page cache, without looking at them.
+// The least that a broker can do for a consumer: send batches from the page cache, without looking at them.
 //
-//   limit produce|consume FILE REQUEST_BYTES RESPONSE_BYTES BATCH_BYTES
+//   limit FILE REQUEST_BYTES RESPONSE_BYTES BATCH_BYTES
 //
-// It serves the connection on its standard input until the client closes it. With "produce", it appends the last
-// BATCH_BYTES of each request to a new file. With "consume", the last BATCH_BYTES of each response are the next ones of
-// that file, and it starts again at the file's end. limit.py runs it.
+// It serves the connection on its standard input until the client closes it. The last BATCH_BYTES of each response are
+// the next ones of the file, and it starts again at the file's end. limit.py runs it.
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <stdint.h>
@@ -31,13 +30,6 @@ static int receive_request(void) {
     return recv(CONNECTION, request, request_bytes, MSG_WAITALL) == request_bytes;
 }
 
-static void produce(int file) {
-    while (receive_request()) {
-        require(write(file, request + request_bytes - batch_bytes, batch_bytes) == batch_bytes, "write");
-        require(send(CONNECTION, response, response_bytes, 0) == response_bytes, "send");
-    }
-}
-
 static void consume(int file) {
     ssize_t header_bytes = response_bytes - batch_bytes;
     off_t file_bytes = lseek(file, 0, SEEK_END);
@@ -52,24 +44,20 @@ static void consume(int file) {
 }
 
 int main(int argc, char **argv) {
-    if (argc != 6) {
-        fputs("usage: limit produce|consume FILE REQUEST_BYTES RESPONSE_BYTES BATCH_BYTES\n", stderr);
+    if (argc != 5) {
+        fputs("usage: limit FILE REQUEST_BYTES RESPONSE_BYTES BATCH_BYTES\n", stderr);
         return 2;
     }
-    int file = open(argv[2], O_RDWR | O_CREAT, 0600);
-    require(file >= 0, argv[2]);
-    request_bytes = atol(argv[3]);
-    response_bytes = atol(argv[4]);
-    batch_bytes = atol(argv[5]);
+    int file = open(argv[1], O_RDONLY);
+    require(file >= 0, argv[1]);
+    request_bytes = atol(argv[2]);
+    response_bytes = atol(argv[3]);
+    batch_bytes = atol(argv[4]);
     request = malloc(request_bytes);
     response = calloc(1, response_bytes);
     require(request && response, "malloc");
     uint32_t length = htonl(response_bytes - sizeof length);
     memcpy(response, &length, sizeof length);
-    if (strcmp(argv[1], "produce") == 0) {
-        produce(file);
-    } else {
-        consume(file);
-    }
+    consume(file);
     return 0;
 }

@@ -1,7 +1,8 @@
-"""A warm broker beside the limit: limit.c, which only moves the same bytes between a socket and the page cache.
+"""A warm broker beside the limit: limit.c, which only sends the same bytes from the page cache to a consumer.
 
 One client sends both the same requests, and gets responses of the same size. It builds them itself, because a real
 producer's batches vary in size, and because its JVM would compete with the server for the processors' caches.
+Producing has no such limit here: in a virtual machine, the first use of a page costs more than all other work, and varies too much.
 """
 
 import os
@@ -17,7 +18,6 @@ import loads
 RECORD_BYTES = 1024
 # As many as fit into the batch.
 RECORDS_OF_16_KIB = 15
-RECORDS_OF_900_KIB = 890
 # About 1 MiB, the default of max.partition.fetch.bytes.
 BATCHES_PER_FETCH = 64
 # The default of max.in.flight.requests.per.connection.
@@ -148,7 +148,7 @@ def limit_cpu_seconds(program, file, load):
         with listener.accept()[0] as served:
             served.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             sizes = len(load.requests[0]), load.response_bytes, load.batch_bytes
-            process = subprocess.Popen([program, load.mode, file, *map(str, sizes)], stdin=served)
+            process = subprocess.Popen([program, file, *map(str, sizes)], stdin=served)
         exchange(connection, load)
     usage = os.wait4(process.pid, 0)[2]
     return usage.ru_utime + usage.ru_stime
@@ -159,17 +159,18 @@ def run(bench):
         raise loads.Skipped("its loads, because there is no C compiler cc on the PATH")
     program = bench.work / "limit"
     loads.timed(["cc", "-O2", "-o", program, loads.HERE / "limit.c"])
-    volume_bytes = bench.options.megabytes * 1_000_000
-    small = Produce("limit-16", RECORDS_OF_16_KIB, volume_bytes)
-    large = Produce("limit-900", RECORDS_OF_900_KIB, volume_bytes)
+    written = Produce("limit", RECORDS_OF_16_KIB, bench.options.megabytes * 1_000_000)
+    file = bench.work / "batches"
+    with open(file, "wb") as batches:
+        batches.writelines(written.requests)
     for product in bench.products:
-        for load in small, large:
-            loads.create_topic(product, load.topic, 1)
         warm_up(product)
-    for label, load in (("produce batches of 16 KiB", small), ("produce batches of 900 KiB", large),
-                        ("consume", Consume(small, BATCHES_PER_FETCH, CONSUME_PASSES))):
-        bench.note(f"{label}, {len(load.requests)} requests a round")
-        bench.rounds(lambda product, _: measure(product, program, f"limit: {label}", load), warm_up=2)
+        loads.create_topic(product, written.topic, 1)
+        broker_cpu_seconds(product, written)
+    os.sync()
+    load = Consume(written, BATCHES_PER_FETCH, CONSUME_PASSES)
+    bench.note(f"consume, {len(load.requests)} requests a round")
+    bench.rounds(lambda product, _: measure(product, program, file, load), warm_up=2)
 
 
 def warm_up(product):
@@ -181,18 +182,8 @@ def warm_up(product):
         broker_cpu_seconds(product, load)
 
 
-def measure(product, program, label, load):
-    volume_bytes = len(load.requests) * load.batch_bytes
-    file = product.work / load.topic
-    if load.mode == "produce":
-        file.unlink(missing_ok=True)
-
-    def per_gb(cpu_seconds):
-        if load.mode == "produce":
-            loads.settle(volume_bytes)
-        return cpu_seconds() / (volume_bytes / loads.GB)
-
-    broker = per_gb(lambda: broker_cpu_seconds(product, load))
-    limit = per_gb(lambda: limit_cpu_seconds(program, file, load))
-    return {f"{label}, broker CPU s per GB": broker, f"{label}, the limit's CPU s per GB": limit,
-            f"{label}, times the limit": broker / limit}
+def measure(product, program, file, load):
+    gigabytes = len(load.requests) * load.batch_bytes / loads.GB
+    broker = broker_cpu_seconds(product, load) / gigabytes
+    limit = limit_cpu_seconds(program, file, load) / gigabytes
+    return {"consume, broker CPU s per GB": broker, "consume, the limit's CPU s per GB": limit, "consume, times the limit": broker / limit}
