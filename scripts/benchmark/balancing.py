@@ -19,9 +19,14 @@ def run(bench):
     for cluster in clusters:
         cluster.start()
     with loads.WarmProducer(bench.loader) as producer:
-        for number in range(min(bench.options.rounds, 3)):
+        for cluster in clusters:
+            warm_up(cluster, producer)
+        # The first round does not count: the code of a move runs for the first time.
+        for number in range(bench.options.rounds + 1):
             for cluster in clusters if number % 2 == 0 else clusters[::-1]:
-                bench.record(cluster, measure(cluster, producer, f"balancing-{number}", number == 0))
+                figures = measure(cluster, producer, f"balancing-{number}")
+                if number > 0:
+                    bench.record(cluster, figures)
     for cluster in clusters:
         time_planner(bench, cluster)
 
@@ -38,13 +43,22 @@ def has_balancer(member):
     return isinstance(member, Barnabas) and (member.home / "bin/kafka-balance.sh").exists()
 
 
-def measure(cluster, producer, topic, is_first):
+def latency(cluster, producer, topic):
+    return producer.send(cluster, topic, 1024, RATE * SECONDS, RATE, loads.producer_settings(cluster, "all", linger_ms=0))[0]
+
+
+def warm_up(cluster, producer):
+    """Lets broker 3 lead and follow too. Otherwise its JIT compiler takes half a core from the others when the first move ends."""
+    cluster.create("warm-up", "--replica-assignment", "3:1,3:2,1:3,2:3")
+    for _ in range(producer.WARM_UP_ROUNDS):
+        latency(cluster, producer, "warm-up")
+    cluster.topics("--delete", "--topic", "warm-up")
+
+
+def measure(cluster, producer, topic):
     def tool(script, *arguments):
         return loads.timed([*cluster.members[1].tool_command(script, None), "--bootstrap-server", cluster.bootstrap,
                             *arguments])[1]
-
-    def latency():
-        return producer.send(cluster, topic, 1024, RATE * SECONDS, RATE, loads.producer_settings(cluster, "all", linger_ms=0))[0]
 
     def is_moving():
         return topic in tool("kafka-reassign-partitions", "--list")
@@ -54,13 +68,11 @@ def measure(cluster, producer, topic, is_first):
 
     cluster.create(topic, "--replica-assignment", ",".join(["1:2", "2:1"] * (PARTITIONS // 2)))
     producer.produce(cluster, topic, 1024, RECORDS)
-    for _ in range(producer.WARM_UP_ROUNDS if is_first else 0):
-        latency()
-    still = latency()
+    still = latency(cluster, producer, topic)
     tool("kafka-balance", "--execute", "--no-wait")
     wait_for(copied_bytes, cluster, "the first move", pause=0.1)
     started, before = time.monotonic(), copied_bytes()
-    moving = latency()
+    moving = latency(cluster, producer, topic)
     speed = (copied_bytes() - before) / (time.monotonic() - started)
     wait_for(is_moving, cluster, "a move after the measurement", seconds=10)
     # The mode off cancels the remaining moves.
