@@ -3,8 +3,11 @@ stubs (StubBrokers.java). Broker 1 is the controller and has as many replicas as
 of the one that wins is the controller's."""
 
 import contextlib
+import itertools
 import subprocess
+import tempfile
 import time
+from pathlib import Path
 
 import loads
 from servers import REPO, Process, ZooKeeper, free_port
@@ -22,10 +25,11 @@ GOALS = {"LEADERS": "new leaders", "CHANGES": "all brokers know the changes", "E
 
 
 def run(bench):
-    for name, make in bench.makers.items():
+    for _, (name, make) in itertools.product(range(bench.options.rounds), bench.makers.items()):
         if name != "apache":
             with contextlib.ExitStack() as cleanup:
-                cluster = StubCluster(bench, name, bench.work / "stubs" / name, make, cleanup)
+                work = Path(cleanup.enter_context(tempfile.TemporaryDirectory(dir=bench.work)))
+                cluster = StubCluster(bench, name, work, make, cleanup)
                 cluster.start()
                 cluster.fail_over()
 
