@@ -1,7 +1,7 @@
 """Turns the raw figures of scripts/bench into tables, and writes them into the marked regions of the documents.
 
-A region starts with the line <!-- bench:NAME --> and ends with <!-- /bench:NAME -->. NAME is summary, run, or a list of parts. A list
-gets all figures of these parts, so a new figure needs no change here.
+A region starts with the line <!-- bench:NAME --> and ends with <!-- /bench:NAME -->. NAME is a key of content() or of
+selections.TABLES, or else a list of parts. A list gets all figures of these parts, so a new figure needs no change here.
 """
 
 import json
@@ -9,32 +9,15 @@ import re
 import statistics
 
 import chart
+from selections import SUMMARY, TABLES, THROUGHPUT
 
 RAW = "docs/performance.json"
-DETAILS = "docs/performance.md"
+DETAILS = "docs/benchmarks.md"
+DOCUMENTS = ("README.md", "docs/performance.md", DETAILS)
 REGION = re.compile(r"(<!-- bench:(\S+) -->\n).*?(<!-- /bench:\2 -->)", re.DOTALL)
 # These figures describe the measurement and not a product.
 NO_WINNER = ("the limit's CPU s per GB", "records of the warm-up", "standbys that were ready")
 DISTURBED = "(*) Other processes used more than a tenth of the machine during this measurement."
-THREE = "3 brokers, RF=3: "
-# Selected figures, each with its label, unit, part and name.
-SUMMARY = (
-    ("start of a broker", "s", "start", "start to first answer, s"),
-    ("memory of an idle broker", "MiB", "memory", "resident memory idle, MiB"),
-    ("memory after load", "MiB", "memory", "resident memory after load, MiB"),
-    ("CPU time of three brokers per GB, `acks=all`, 1 KiB records", "s", "replicated",
-     THREE + "produce acks=all 1024 B, CPU of all brokers s per GB"),
-    ("writes continue after a broker was killed", "s", "failover", "writes with acks=all continue after kill -9 of a leader, s"),
-    ("the command `kafka-topics.sh --list`", "s", "commands", "kafka-topics --list, s"),
-)
-THROUGHPUT = (
-    ("produce to one broker, 100 B records", "", "produce", "produce acks=all 100 B, records per second"),
-    ("produce to one broker, 1 KiB records", "", "produce", "produce acks=all 1024 B, records per second"),
-    ("consume from one broker, 100 B records", "", "consume", "consume 100 B, records per second"),
-    ("consume from one broker, 1 KiB records", "", "consume", "consume 1024 B, records per second"),
-    ("produce to three replicas, 100 B records", "", "replicated", THREE + "produce acks=all 100 B, records per second"),
-    ("produce to three replicas, 1 KiB records", "", "replicated", THREE + "produce acks=all 1024 B, records per second"),
-)
 CHARTS = {"bench-summary.svg": ("Time and memory: shorter is better", SUMMARY),
           "bench-throughput.svg": ("Records per second: longer is better", THROUGHPUT)}
 
@@ -81,11 +64,9 @@ def tables(results, parts):
             heading, _, label = name.rpartition(": ")
             ours = values.get("barnabas", [])
             header, row = ("figure", "Barnabas"), [label + mark(result, name), spread(ours)]
-            if theirs := values.get("apache") or values.get("other"):
-                others = {result["other"]: theirs} | further_releases(values)
-                best = (max if is_rate(name) else min)(others.values(), key=statistics.median)
+            if others := compared(result, name):
                 header += (*others, "ahead")
-                row += [*map(spread, others.values()), ahead(name, ours, best, "Apache" if "apache" in values else "other")]
+                row += [*map(spread, others.values()), ahead(name, ours, best(name, others), "Apache" if "apache" in values else "other")]
             by_header.setdefault(header, {"": []}).setdefault(heading, []).append(row)
     blocks = problems(results, parts)
     for header, by_heading in by_header.items():
@@ -96,9 +77,39 @@ def tables(results, parts):
     return "\n\n".join(blocks)
 
 
-def further_releases(values):
-    """The rounds of each product that is named apache-RELEASE, by the title of its column."""
-    return {name.replace("apache-", "Apache Kafka "): rounds for name, rounds in values.items() if name.startswith("apache-")}
+def compared(result, name):
+    """The rounds of each other product, by the title of its column. A further release is named apache-RELEASE."""
+    return {product.replace("apache-", "Apache Kafka ") if product.startswith("apache-") else result["other"]: rounds
+            for product, rounds in result["figures"][name].items() if product != "barnabas"}
+
+
+def best(name, others):
+    return (max if is_rate(name) else min)(others.values(), key=statistics.median)
+
+
+def short_table(results, figures):
+    """The medians of selected figures, beside those of the better release of Apache Kafka."""
+    rows = []
+    for label, unit, part, name in figures:
+        if name not in results.get(part, {}).get("figures", {}):
+            rows.append([label, "not measured", ""])
+            continue
+        others = compared(results[part], name)
+        cells = [results[part]["figures"][name]["barnabas"], others and best(name, others)]
+        rows.append([label, *(f"{number(statistics.median(rounds))} {unit}" if rounds else "" for rounds in cells)])
+    width = 3 if any(row[2] for row in rows) else 2
+    return table(("", "Barnabas", "Apache Kafka")[:width], [row[:width] for row in rows])
+
+
+def behind(results):
+    """Every figure in which Apache's median is better, so that no selection can hide one."""
+    rows = []
+    for result in results.values():
+        for name, values in result["figures"].items():
+            others = compared(result, name)
+            if others and "**Apache**" in (lead := ahead(name, values.get("barnabas"), best(name, others), "Apache")):
+                rows.append([name, spread(values["barnabas"]), spread(best(name, others)), lead.partition(": ")[2]])
+    return table(("figure", "Barnabas", "Apache Kafka", "Apache's is"), rows) if rows else "Apache Kafka is ahead in no figure of this run."
 
 
 def mark(result, name):
@@ -137,16 +148,23 @@ def summary(results):
 
 
 def run(results):
-    """When and where the figures were measured, and the charts."""
+    """When and where the figures were measured."""
     by_conditions = {}
     for part, result in results.items():
-        text = "on {date} at commit {commit}, on {cores} cores with Java {java}".format(**result["conditions"])
+        text = "on {date} at commit {commit}, with Java {java} on {cores} cores".format(**result["conditions"])
+        if "processor" in result["conditions"]:
+            text += " ({processor}) and a {disk}".format(**result["conditions"])
         by_conditions.setdefault(text, []).append(f"`{part}`")
     main, *repeated = sorted(by_conditions, key=lambda text: -len(by_conditions[text]))
     lines = [f"Measured {main}. [The raw figures](performance.json) include every round.",
              *(f"A separate run measured {', '.join(by_conditions[text])} {text}." for text in repeated)]
-    images = [f"![{title}](images/{file})" for file, (title, _) in CHARTS.items()]
-    return "\n\n".join(["\n".join(lines), *problems(results, results), *images])
+    return "\n\n".join(["\n".join(lines), *problems(results, results)])
+
+
+def content(results):
+    """The text of each region that is not a list of parts."""
+    return {"summary": summary(results), "run": run(results), "behind": behind(results),
+            **{name: short_table(results, figures) for name, figures in TABLES.items()}}
 
 
 def replace_regions(text, content_of):
@@ -168,13 +186,14 @@ def write(results, top):
     save(results, top / RAW)
     for file, (title, figures) in CHARTS.items():
         (top / "docs/images" / file).write_text(chart.bars(title, *selected(results, figures)), encoding="utf-8")
-    missing = dict.fromkeys(["summary", "run", *results])
+    named = content(results)
+    missing = dict.fromkeys([*named, *results])
 
     def content_of(name):
         for each in name.split(","):
             missing.pop(each, None)
-        return summary(results) if name == "summary" else run(results) if name == "run" else tables(results, name.split(","))
+        return named.get(name) or tables(results, name.split(","))
 
-    for document in (top / "README.md", top / DETAILS):
+    for document in (top / name for name in DOCUMENTS):
         document.write_text(replace_regions(document.read_text(encoding="utf-8"), content_of), encoding="utf-8")
     return list(missing)

@@ -52,6 +52,22 @@ class ReportTest(unittest.TestCase):
 | per second | 4 | 1 | 2 | Barnabas: 2× higher |
 | ms | 4 | 1 | 2 | **Apache**: 4× lower |""", report.tables({"a": result({"per second": values, "ms": values})}, ["a"]))
 
+    def test_a_short_table_has_the_medians_of_its_figures(self):
+        results = {"a": result({"per second": {"barnabas": [1, 4, 5], "apache": [1], "apache-4.4.0": [2]}, "ms": {"barnabas": [3]}})}
+        self.assertEqual("""|  | Barnabas | Apache Kafka |
+|---|---|---|
+| speed | 4 MB/s | 2 MB/s |
+| pause | 3 ms |  |
+| new | not measured |  |""", report.short_table(results, (("speed", "MB/s", "a", "per second"), ("pause", "ms", "a", "ms"),
+                                                             ("new", "s", "b", "s"))))
+
+    def test_every_figure_in_which_apache_is_ahead_is_listed(self):
+        figures = {"TLS: slow, s": {"barnabas": [4], "apache": [8], "apache-4.4.0": [2]}, "fast, s": {"barnabas": [1], "apache": [2]},
+                   "alone, s": {"barnabas": [1]}}
+        self.assertEqual("""| figure | Barnabas | Apache Kafka | Apache's is |
+|---|---|---|---|
+| TLS: slow, s | 4 | 2 | 2× lower |""", report.behind({"a": result(figures)}))
+
     def test_only_regions_are_replaced(self):
         text = "1\n<!-- bench:a -->\n{}<!-- /bench:a -->\n2\n<!-- bench:b,c -->\n{}<!-- /bench:b,c -->\n3\n"
         self.assertEqual(text.format("\n\\1 a\n\n", "\n\\1 b,c\n\n"),
@@ -67,7 +83,7 @@ class ReportTest(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             top = Path(folder)
             (top / "docs/images").mkdir(parents=True)
-            for file, names in ("README.md", ["summary"]), (report.DETAILS, ["run", "start,memory"]):
+            for file, names in zip(report.DOCUMENTS, (["summary"], ["behind", *report.TABLES], ["run", "start,memory"])):
                 (top / file).write_text("".join(f"<!-- bench:{name} -->\n<!-- /bench:{name} -->\n" for name in names))
 
             self.assertEqual(["new"], report.write(results, top))
