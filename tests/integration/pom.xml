@@ -165,6 +165,24 @@
             </configuration>
           </execution>
           <execution>
+            <!-- The oldest server that docs/production.md names. -->
+            <id>old-zookeeper</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.zookeeper</groupId>
+                  <artifactId>zookeeper</artifactId>
+                  <version>3.4.13</version>
+                  <outputDirectory>${project.build.directory}/zookeeper/3.4.13</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The agent that shows MBeans to Prometheus. -->
             <id>jmx-exporter</id>
             <phase>pre-integration-test</phase>

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.KeeperException;
@@ -25,12 +26,13 @@ import org.apache.zookeeper.ZooKeeper;
 public final class ZooKeeperEnsemble implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int REQUEST_LIMIT_MS = 1_000;
+    private static final String APACHES_MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
     private final Path work;
     private final List<Member> members;
     private boolean withMetrics;
-    /** The release of Apache Kafka whose ZooKeeper runs instead of ours, or null. */
-    private String apacheRelease;
+    /** Starts another server instead of ours from a file of settings, or is null. */
+    private Function<String, RunningProcess> otherServer;
 
     /** A server with its ports and processes. Ids start at 1. */
     private static final class Member {
@@ -96,8 +98,27 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
 
     /** Starts the server that a release of Apache Kafka contains. */
     static ZooKeeperEnsemble ofApache(Path work, String release) {
+        return ofOther(work, file -> ApacheKafka.java("zookeeper", work, List.of(), release, APACHES_MAIN, file));
+    }
+
+    /** Starts a release of ZooKeeper that the pom downloads. Its logging libraries come from Apache Kafka. */
+    static ZooKeeperEnsemble ofRelease(Path work, String release) {
+        Path tests = Installation.HOME.resolve("tests");
+        String jars =
+                tests + "/integration/target/zookeeper/" + release + "/*:" + tests + "/apache-kafka/target/libs/*";
+        return ofOther(work, file -> {
+            List<String> command = new ArrayList<>(Installation.QUICK_JAVA);
+            command.add("-Dlog4j.configuration=file:" + ApacheKafka.log4j(work, "zookeeper"));
+            // It would look for the MBeans of log4j, which reload4j has dropped.
+            command.add("-Dzookeeper.jmx.log4j.disable=true");
+            command.addAll(List.of("-Xmx256m", "-cp", jars, APACHES_MAIN, file));
+            return RunningProcess.start("zookeeper-" + release, work, Map.of(), command);
+        });
+    }
+
+    private static ZooKeeperEnsemble ofOther(Path work, Function<String, RunningProcess> server) {
         ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(work, List.of(Place.LOOPBACK));
-        ensemble.apacheRelease = release;
+        ensemble.otherServer = server;
         return started(ensemble);
     }
 
@@ -131,15 +152,8 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
     }
 
     private void launch(Member member) {
-        if (apacheRelease != null) {
-            String main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-            member.runs.add(ApacheKafka.java(
-                    "zookeeper",
-                    work,
-                    List.of(),
-                    apacheRelease,
-                    main,
-                    properties(member).toString()));
+        if (otherServer != null) {
+            member.runs.add(otherServer.apply(properties(member).toString()));
             return;
         }
         member.runs.add(Installation.start(
