@@ -195,6 +195,12 @@ if [ -z "${KAFKA_LOG4J_OPTS-}" ]; then
   esac
   log4j_opts=("-Dlog4j.configuration=file:$base_dir/config/$log4j_file")
 fi
+# The shipped log4j files limit the file that gets a server's output. Those of Apache Kafka ignore these properties.
+# A script that appends the output to a file of its own names it in BARNABAS_OUT_FILE.
+out_file=${BARNABAS_OUT_FILE-}
+! $daemon || out_file=$LOG_DIR/$name.out
+[ -z "$out_file" ] || log4j_opts+=(-Dkafka.logs.console=outAppender "-Dkafka.logs.out=$out_file")
+[ $role != zookeeper ] || log4j_opts+=(-Dkafka.logs.name=zookeeper)
 if [ -z "${KAFKA_HEAP_OPTS-}" ]; then
   # Apache's maximum for Connect. Most workers need a tenth of it, so they begin small.
   if [ $role = connect ]; then KAFKA_HEAP_OPTS="-Xms32M -Xmx2G"; else KAFKA_HEAP_OPTS="-Xmx256M"; fi
@@ -442,10 +448,11 @@ cannot_write() {
   exit 1
 }
 [[ ${#gc_opts[@]} = 0 || -w $gc_log || (-d $LOG_DIR && -w $LOG_DIR) ]] || cannot_write "$gc_log"
-! $daemon || { true >> "$LOG_DIR/$name.out"; } 2> /dev/null || cannot_write "$LOG_DIR/$name.out"
+! $daemon || { true > "$out_file"; } 2> /dev/null || cannot_write "$out_file"
 
 if $daemon; then
-  nohup "$java" "$@" > "$LOG_DIR/$name.out" 2>&1 < /dev/null &
+  # The JVM appends, because log4j also writes to this file, and empties it when it is full.
+  nohup "$java" "$@" >> "$out_file" 2>&1 < /dev/null &
   # Not in the background, so that the server is the only process that is left.
   ! $needs_archive || (BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0 make_archive $role) < /dev/null > /dev/null 2>&1 || :
 else

@@ -11,10 +11,16 @@
 # There are no logins, so only this machine can reach the ports.
 name: barnabas
 
+# By default, Docker keeps all the output of a container.
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 100m, max-file: "5"}
+
 services:
   # Without KAFKA_ZOOKEEPER_CONNECT, ZooKeeper runs in this container too.
   broker:
     image: barnabas
+    logging: *logging
     ports:
       - 127.0.0.1:9092:9092
       - 127.0.0.1:8090:8090
@@ -42,6 +48,7 @@ services:
   # It keeps the schemas in the broker.
   registry:
     image: barnabas
+    logging: *logging
     depends_on:
       broker: {condition: service_healthy}
     ports:

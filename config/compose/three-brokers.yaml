@@ -11,8 +11,14 @@
 # There are no logins, so only this machine can reach the ports of the brokers, and only these containers reach ZooKeeper.
 name: barnabas-cluster
 
+# By default, Docker keeps all the output of a container.
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 100m, max-file: "5"}
+
 x-zookeeper: &zookeeper
   image: barnabas
+  logging: *logging
   healthcheck:
     test: zkServer.sh status
     interval: 2s
@@ -25,6 +31,7 @@ x-zookeeper-settings: &zookeeper-settings
 
 x-broker: &broker
   image: barnabas
+  logging: *logging
   # Also for "down": ZooKeeper stops last, because a broker needs it to hand over its partitions.
   depends_on:
     zookeeper-1: {condition: service_healthy}
