@@ -1039,7 +1039,7 @@
         <tarball.phase>none</tarball.phase>
         <enforcer.phase>none</enforcer.phase>
         <library.phase>none</library.phase>
-        <class-lists.tools>common</class-lists.tools>
+        <class-lists.tools>none</class-lists.tools>
       </properties>
       <build>
         <!-- In the usual folder, a later build would take these classes and jars as up to date. -->

@@ -18,95 +18,107 @@ answers() { timeout "$2" "$bin_dir/kafka-topics.sh" --bootstrap-server "$1" --li
 # runs PATTERN: whether a server from this tree is running. Without ps, only the time limit ends a wait.
 runs() { ! command -v ps > /dev/null || ps ax | grep -e "$1" | grep -F "$base_dir/" | grep -v grep > /dev/null; }
 
-# wait_until DESCRIPTION PATTERN LOG COMMAND...: shows progress on one line. The wait ends early if the process dies.
+# show_progress: copies its input, and reports the pauses in it. A terminal gets one line that counts the seconds, and that the next
+# line replaces. A pipe or a file gets a new line every 4 seconds.
+show_progress() {
+  local part line='' interval=4 erase=''
+  [[ ! -t 1 || ${TERM-dumb} = dumb ]] || interval=1 erase=$'\r\e[K'
+  while :; do
+    if IFS= read -rt $interval part; then
+      printf '%s%s\n' "$erase" "$line$part"
+      line=
+    elif [ $? -gt 128 ]; then
+      line+=$part
+      printf '%s    still working (%s s)' "$erase" $SECONDS
+      [ -n "$erase" ] || echo
+    else
+      printf %s "$erase$line$part"
+      return
+    fi
+  done
+}
+
+# wait_until DESCRIPTION PATTERN LOG COMMAND...: the wait ends early if the process dies.
 wait_until() {
-  local what=$1 pattern=$2 log=$3 deadline=$((SECONDS + wait_seconds)) dots=0
+  local what=$1 pattern=$2 log=$3 deadline=$((SECONDS + wait_seconds)) tries=0
   shift 3
-  printf '    waiting for %s ' "$what"
   until "$@"; do
-    printf '.'
-    dots=$((dots + 1))
     # The start script needs a moment to become the JVM. Until then, a missing process does not count as dead.
-    if [ $dots -gt 5 ] && ! runs "$pattern"; then
-      printf ' ended\n'
+    if [ $((++tries)) -gt 5 ] && ! runs "$pattern"; then
       tail -n 15 "$log" >&2
       die "$what did not start; the lines above from $log say why."
     fi
-    if [ $SECONDS -ge $deadline ]; then
-      printf ' no answer\n'
-      die "$what did not answer within $wait_seconds s; see $log."
-    fi
-    read -rt 0.2 <> <(:) || :
+    [ $SECONDS -lt $deadline ] || die "$what did not answer within $wait_seconds s; see $log."
+    pause 0.2
   done
-  printf ' ready\n'
+  echo "    started"
 }
 
-if [ ! -d libs ] && ! ls scripts/distribution/target/libs/cds/tool.classlist > /dev/null 2>&1; then
+build() {
   say "Building Barnabas (once; one to three minutes, while Maven fetches what it needs)"
   command -v mvn > /dev/null || die "Maven is not installed (or not in PATH); it is needed once, to build. Java 17 and Maven 3.8 or newer are all it takes."
   mvn -B -ntp package -Dquickstart -pl scripts/distribution -am 2>&1 \
-    | sed -un 's/^\[INFO\] Building \(Barnabas[^ ].*\) .*\(\[[0-9/]*\]\)$/    \2 \1/p; s/^\[INFO\] Building \(Barnabas .*\) [0-9].*\(\[[0-9/]*\]\)$/    \2 \1/p; /^\[ERROR\]/p; /BUILD/p'
+    | sed -un 's/^\[INFO\] Building \(Barnabas[^ ].*\) .*\(\[[0-9/]*\]\)$/    \2 \1/p; s/^\[INFO\] Building \(Barnabas .*\) [0-9].*\(\[[0-9/]*\]\)$/    \2 \1/p; /^\[ERROR\]/p'
   [ "${PIPESTATUS[0]}" -eq 0 ] || die "the build failed; 'mvn -B package -DskipTests' shows all of it."
-fi
+}
 
-zk_port=$(property config/zookeeper.properties clientPort 2181)
-zk_connect=$(property config/server.properties zookeeper.connect "localhost:$zk_port")
-listener=$(property config/server.properties listeners PLAINTEXT://:9092)
-listener=${listener%%,*}
-broker_port=${listener##*:}
-broker_host=${listener#*://}; broker_host=${broker_host%:*}
-case $broker_host in ''|0.0.0.0) broker_host=localhost ;; esac
-broker=$broker_host:$broker_port
-export LOG_DIR=${LOG_DIR:-$base_dir/logs}
-mkdir -p "$LOG_DIR"
+start_zookeeper() {
+  say "ZooKeeper on port $zk_port (config/zookeeper.properties)"
+  if is_zookeeper localhost "$zk_port"; then
+    echo "    already running"
+  elif listens localhost "$zk_port"; then
+    die "port $zk_port is taken by $(holder "$zk_port"), which does not answer as ZooKeeper. Stop it, or set another clientPort in config/zookeeper.properties (and zookeeper.connect in config/server.properties)."
+  else
+    "$bin_dir/zookeeper-server-start.sh" -daemon config/zookeeper.properties || exit 1
+    wait_until ZooKeeper QuorumPeerMain "$LOG_DIR/zookeeper.out" is_zookeeper localhost "$zk_port"
+  fi
+}
 
-say "ZooKeeper on port $zk_port (config/zookeeper.properties)"
-if is_zookeeper localhost "$zk_port"; then
-  echo "    already running"
-elif listens localhost "$zk_port"; then
-  die "port $zk_port is taken by $(holder "$zk_port"), which does not answer as ZooKeeper. Stop it, or set another clientPort in config/zookeeper.properties (and zookeeper.connect in config/server.properties)."
-else
-  "$bin_dir/zookeeper-server-start.sh" -daemon config/zookeeper.properties || exit 1
-  wait_until ZooKeeper QuorumPeerMain "$LOG_DIR/zookeeper.out" is_zookeeper localhost "$zk_port"
-fi
+start_broker() {
+  say "Broker on $broker (config/server.properties, ZooKeeper at $zk_connect)"
+  if listens "$broker_host" "$broker_port" && answers "$broker" 10; then
+    echo "    already running"
+  elif listens "$broker_host" "$broker_port"; then
+    die "port $broker_port is taken by $(holder "$broker_port"), which does not answer as a broker. Stop it, or set another port in 'listeners' of config/server.properties."
+  else
+    "$bin_dir/kafka-server-start.sh" -daemon config/server.properties || exit 1
+    wait_until "the broker" ' kafka\.Kafka ' "$LOG_DIR/kafkaServer.out" listens "$broker_host" "$broker_port"
+    answers "$broker" $wait_seconds || die "the broker listens on $broker but does not answer; see $LOG_DIR/kafkaServer.out."
+  fi
+}
 
-say "Broker on $broker (config/server.properties, ZooKeeper at $zk_connect)"
-if listens "$broker_host" "$broker_port" && answers "$broker" 10; then
-  echo "    already running"
-elif listens "$broker_host" "$broker_port"; then
-  die "port $broker_port is taken by $(holder "$broker_port"), which does not answer as a broker. Stop it, or set another port in 'listeners' of config/server.properties."
-else
-  "$bin_dir/kafka-server-start.sh" -daemon config/server.properties || exit 1
-  wait_until "the broker" ' kafka\.Kafka ' "$LOG_DIR/kafkaServer.out" listens "$broker_host" "$broker_port"
-  answers "$broker" $wait_seconds || die "the broker listens on $broker but does not answer; see $LOG_DIR/kafkaServer.out."
-fi
+write_events() {
+  say "Topic '$topic'"
+  "$bin_dir/kafka-topics.sh" --bootstrap-server "$broker" --create --if-not-exists --topic "$topic" --partitions 3 || exit 1
+  "$bin_dir/kafka-topics.sh" --bootstrap-server "$broker" --describe --topic "$topic" || exit 1
 
-say "Topic '$topic'"
-"$bin_dir/kafka-topics.sh" --bootstrap-server "$broker" --create --if-not-exists --topic "$topic" --partitions 3 || exit 1
-"$bin_dir/kafka-topics.sh" --bootstrap-server "$broker" --describe --topic "$topic" || exit 1
+  run=$(date +%H:%M:%S)
+  say "Writing 5 events to '$topic'"
+  for n in 1 2 3 4 5; do echo "customer-$n:order $n of $run"; done \
+    | "$bin_dir/kafka-console-producer.sh" --bootstrap-server "$broker" --topic "$topic" \
+        --property parse.key=true --property key.separator=: || die "the events could not be written."
+}
 
-run=$(date +%H:%M:%S)
-say "Writing 5 events to '$topic'"
-for n in 1 2 3 4 5; do echo "customer-$n:order $n of $run"; done \
-  | "$bin_dir/kafka-console-producer.sh" --bootstrap-server "$broker" --topic "$topic" \
-      --property parse.key=true --property key.separator=: || die "the events could not be written."
-
-say "Reading '$topic' from its beginning"
 sum_of_offsets() {
   "$bin_dir/kafka-get-offsets.sh" --bootstrap-server "$broker" --topic "$topic" --time "$1" | awk -F: '{ sum += $3 } END { print sum + 0 }'
 }
-# With the number of events, the consumer ends at once. Old events may have been deleted.
-written=$(($(sum_of_offsets latest) - $(sum_of_offsets earliest)))
-events=$("$bin_dir/kafka-console-consumer.sh" --bootstrap-server "$broker" --topic "$topic" --from-beginning \
-  --property print.key=true --max-messages "$written" --timeout-ms $((wait_seconds * 1000)) 2> "$LOG_DIR/quickstart-consumer.err")
-found=$(grep -c " of $run\$" <<< "$events")
-grep " of $run\$" <<< "$events" | sed 's/^/    /'
-[ "$found" -eq 5 ] || die "expected the 5 events just written, found $found; see $LOG_DIR/quickstart-consumer.err."
 
-console=$(property config/server.properties barnabas.http.listener "")
-console=${console##*/}
-case $console in :*|0.0.0.0:*) console=localhost:${console##*:} ;; esac
-cat <<END
+read_events() {
+  say "Reading '$topic' from its beginning"
+  # With the number of events, the consumer ends at once. Old events may have been deleted.
+  written=$(($(sum_of_offsets latest) - $(sum_of_offsets earliest)))
+  events=$("$bin_dir/kafka-console-consumer.sh" --bootstrap-server "$broker" --topic "$topic" --from-beginning \
+    --property print.key=true --max-messages "$written" --timeout-ms $((wait_seconds * 1000)) 2> "$LOG_DIR/quickstart-consumer.err")
+  found=$(grep -c " of $run\$" <<< "$events")
+  grep " of $run\$" <<< "$events" | sed 's/^/    /'
+  [ "$found" -eq 5 ] || die "expected the 5 events just written, found $found; see $LOG_DIR/quickstart-consumer.err."
+}
+
+print_summary() {
+  console=$(property config/server.properties barnabas.http.listener "")
+  console=${console##*/}
+  case $console in :*|0.0.0.0:*) console=localhost:${console##*:} ;; esac
+  cat <<END
 
 It works: ZooKeeper and one broker run on this machine, and '$topic' holds $(grep -c . <<< "$events") events.
 
@@ -118,3 +130,42 @@ ${console:+  console       http://$console in a browser
 ${console:+  metrics       curl http://$console/metrics
 }  stop          bin/kafka-server-stop.sh, then bin/zookeeper-server-stop.sh
 END
+}
+
+# True if the broker's start would use a class-data archive.
+has_archive() {
+  [[ $(BARNABAS_NO_CDS=1 BARNABAS_PRINT_COMMAND=1 "$bin_dir/kafka-server-start.sh" config/server.properties 2>&1) = *SharedArchiveFile=* ]]
+}
+
+main() {
+  [[ -d libs || -e scripts/distribution/target/libs/cds/tool.classlist ]] || build
+  # Making the archives takes longer than all the steps without them, so it comes last.
+  local needs_archives=false
+  [ -n "${BARNABAS_NO_CDS-}" ] || has_archive || { needs_archives=true; export BARNABAS_NO_CDS=1; }
+  mkdir -p "$LOG_DIR"
+  start_zookeeper
+  start_broker
+  write_events
+  read_events
+  print_summary
+  if $needs_archives; then
+    nohup nice "$bin_dir/kafka-run-class.sh" -cds < /dev/null > /dev/null 2>&1 &
+    printf '\nYou can go on now. For a short while, a job in the background prepares files that make later starts faster.\n'
+  fi
+}
+
+zk_port=$(property config/zookeeper.properties clientPort 2181)
+zk_connect=$(property config/server.properties zookeeper.connect "localhost:$zk_port")
+listener=$(property config/server.properties listeners PLAINTEXT://:9092)
+listener=${listener%%,*}
+broker_port=${listener##*:}
+broker_host=${listener#*://}; broker_host=${broker_host%:*}
+case $broker_host in ''|0.0.0.0) broker_host=localhost ;; esac
+broker=$broker_host:$broker_port
+export LOG_DIR=${LOG_DIR:-$base_dir/logs}
+
+# Errors that go to the same place as the output take the same way, so that they stay in order.
+errors=2
+[ ! /dev/fd/1 -ef /dev/fd/2 ] || errors=1
+main 2>&$errors | show_progress
+exit "${PIPESTATUS[0]}"

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Runs each role of the product once and records the classes that it loads: list-classes.sh LIBS all|common
+# Runs each role of the product once and records the classes that it loads: list-classes.sh LIBS all|common|none
 #
 # It runs ZooKeeper, a broker, a producer and a consumer on loopback, in a temporary folder.
 # "common" runs only the tools of a first session, to save time. The others then start a little more slowly.
+# "none" runs nothing and makes no archives. It takes the lists of the last release, which lack only the classes added since.
 # bin/cds-archive.sh makes start-up archives from LIBS/cds/{zookeeper,broker,registry,tool}.classlist, for any JDK.
 # This is also the first smoke test of a package: the build fails if a role cannot start.
 set -u
@@ -27,6 +28,11 @@ finish() {
   rm -rf "$work"
 }
 trap finish EXIT
+
+if [ "$tools" = none ]; then
+  tar xzmf "$base_dir/scripts/distribution/class-lists.tar.gz" --no-same-owner -C "$libs/cds" {zookeeper,broker,registry,tool}.classlist
+  exit
+fi
 
 fail() {
   echo "list-classes: $1" >&2
