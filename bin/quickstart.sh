@@ -23,7 +23,8 @@ runs() { ! command -v ps > /dev/null || ps ax | grep -e "$1" | grep -F "$base_di
 show_progress() {
   local part line='' interval=4 erase=''
   [[ ! -t 1 || ${TERM-dumb} = dumb ]] || interval=1 erase=$'\r\e[K'
-  while :; do
+  # A signal may reach only the script's first process. Then the steps end at their next output, which has no reader.
+  while kill -0 $$ 2> /dev/null; do
     if IFS= read -rt $interval part; then
       printf '%s%s\n' "$erase" "$line$part"
       line=

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -339,5 +340,33 @@ class StartScriptsIT {
         // Then
         assertEquals(1, start.awaitExit(LIMIT), start.transcript());
         assertTrue(start.said("Cannot write " + logs) && start.said("Set LOG_DIR"), start.transcript());
+    }
+
+    @Test
+    void shouldEndTheQuickstartsStepsWhenItIsTerminated() throws IOException {
+        // Given: a checkout whose build outlasts the limit, and output to a file, which stays open
+        Path bin = Files.createDirectories(work.resolve("bin"));
+        for (String name : List.of("quickstart.sh", "functions.bash")) {
+            Files.copy(Path.of(script(name)), bin.resolve(name));
+        }
+        Path maven = Installation.write(
+                bin.resolve("mvn"), "#!/bin/sh", "for n in $(seq 900); do echo '[ERROR] busy'; sleep 0.1; done");
+        assertTrue(maven.toFile().setExecutable(true));
+        Path out = Installation.write(work.resolve("out"));
+        List<String> command = List.of("bash", "-c", "PATH=$PWD/bin:$PATH exec bash bin/quickstart.sh > out 2>&1");
+        try (RunningProcess quickstart = RunningProcess.start("quickstart", work, Map.of(), command)) {
+            Await.until("the build runs", LIMIT, () -> Files.readString(out).contains("busy"));
+            List<ProcessHandle> steps = ProcessHandle.of(quickstart.pid())
+                    .orElseThrow()
+                    .descendants()
+                    .toList();
+
+            // When
+            quickstart.terminate();
+
+            // Then
+            Await.until("the steps have ended", LIMIT, () -> steps.stream()
+                    .allMatch(step -> step.info().commandLine().isEmpty()));
+        }
     }
 }
