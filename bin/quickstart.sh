@@ -21,6 +21,8 @@ runs() { ! command -v ps > /dev/null || ps ax | grep -e "$1" | grep -F "$base_di
 # show_progress: copies its input, and reports the pauses in it. A terminal gets one line that counts the seconds, and that the next
 # line replaces. A pipe or a file gets a new line every 4 seconds.
 show_progress() {
+  # The bash 3.2 of macOS cannot tell a pause from the end of the input.
+  [ "${BASH_VERSINFO[0]}" -ge 4 ] || exec cat
   local part line='' interval=4 erase=''
   [[ ! -t 1 || ${TERM-dumb} = dumb ]] || interval=1 erase=$'\r\e[K'
   # A signal may reach only the script's first process. Then the steps end at their next output, which has no reader.
