@@ -153,12 +153,12 @@ def run(results):
     for part, result in results.items():
         text = "on {date} at commit {commit}, with Java {java} on {cores} cores".format(**result["conditions"])
         if "processor" in result["conditions"]:
-            text += " ({processor}) and a {disk}".format(**result["conditions"])
+            text += " ({processor}). Its disk: {disk}".format(**result["conditions"])
         by_conditions.setdefault(text, []).append(f"`{part}`")
     main, *repeated = sorted(by_conditions, key=lambda text: -len(by_conditions[text]))
     lines = [f"Measured {main}. [The raw figures](performance.json) include every round.",
              *(f"A separate run measured {', '.join(by_conditions[text])} {text}." for text in repeated)]
-    return "\n\n".join(["\n".join(lines), *problems(results, results)])
+    return "\n\n".join([*lines, *problems(results, results)])
 
 
 def content(results):
