@@ -108,14 +108,14 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         store.addSessionStateListener(new Sessions());
         List<String> folders = new ArrayList<>(PersistentZNodes.paths());
         folders.addAll(ConfigChangeZNode.OUR_FOLDERS);
-        await(StoreFutures.createMissing(store, folders));
+        await(StoreFutures.repeatIfUnanswered(() -> StoreFutures.createMissing(store, folders)));
     }
 
     @Override
     public String clusterId() {
-        return await(ClusterRoot.clusterId(store)
+        return await(StoreFutures.repeatIfUnanswered(() -> ClusterRoot.clusterId(store)
                 .thenCompose(id -> id.isPresent() ? CompletableFuture.completedFuture(id) : createClusterId())
-                .thenApply(Optional::orElseThrow));
+                .thenApply(Optional::orElseThrow)));
     }
 
     private CompletableFuture<Optional<String>> createClusterId() {
@@ -133,7 +133,7 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     public int generateBrokerId(int reservedBrokerMaxId) {
         // Any version: the version itself is the counter, and the store hands out each of them once.
         Write count = Write.setData(BrokerSequenceIdZNode.PATH, null, MetadataStore.ANY_VERSION);
-        return await(store.multi(List.of(count))
+        return await(StoreFutures.repeatIfUnanswered(() -> store.multi(List.of(count)))
                 .thenApply(results -> reservedBrokerMaxId
                         + results.get(0).stat().orElseThrow().version()));
     }

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Helper methods for the store's futures. */
 public final class StoreFutures {
+    private static final int MAX_REPEATS = 10;
+
     private StoreFutures() {}
 
     /** Returns the value of a read, or empty if there is no such node. */
@@ -40,6 +43,23 @@ public final class StoreFutures {
             }
             throw thrown instanceof CompletionException e ? e : new CompletionException(thrown);
         });
+    }
+
+    /**
+     * Runs a step again while one of its writes gets no answer, up to ten times. There is no backoff, because requests wait for a
+     * connection.
+     *
+     * @param step must do no harm if it has been done already
+     */
+    public static <T> CompletableFuture<T> repeatIfUnanswered(Supplier<CompletableFuture<T>> step) {
+        CompletableFuture<T> result = step.get();
+        for (int i = 0; i < MAX_REPEATS; i++) {
+            result = result.exceptionallyCompose(
+                    thrown -> MetadataStoreException.codeOf(thrown).isAmbiguous()
+                            ? step.get()
+                            : CompletableFuture.failedFuture(thrown));
+        }
+        return result;
     }
 
     /** Creates missing nodes without data. Parents come first in the list. */

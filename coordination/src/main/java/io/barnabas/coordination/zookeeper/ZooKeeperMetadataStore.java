@@ -351,7 +351,8 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
             folders.add(chroot.substring(0, slash));
         }
         folders.add(chroot);
-        await(StoreFutures.createMissing(new ZooKeeperMetadataStore(session, ""), folders));
+        MetadataStore top = new ZooKeeperMetadataStore(session, "");
+        await(StoreFutures.repeatIfUnanswered(() -> StoreFutures.createMissing(top, folders)));
     }
 
     /**

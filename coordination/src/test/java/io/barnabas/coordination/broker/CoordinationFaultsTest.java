@@ -1,5 +1,6 @@
 package io.barnabas.coordination.broker;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
@@ -21,6 +22,7 @@ import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
 import io.barnabas.coordination.memory.NoRegistrationMemory;
+import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
@@ -39,6 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,10 +107,31 @@ class CoordinationFaultsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldStartInANewClusterAlthoughWritesGetNoAnswer(boolean isDone) {
+        // Given
+        InMemoryMetadataStore store = server.connect();
+        IntConsumer loseWrites = isDone ? store::loseReplies : store::loseRequests;
+
+        // When
+        loseWrites.accept(2);
+        ClusterCoordination cluster = connect(store);
+        clusters.add(cluster);
+        loseWrites.accept(2);
+        String clusterId = cluster.clusterId();
+        loseWrites.accept(2);
+        int brokerId = cluster.generateBrokerId(1000);
+
+        // Then
+        assertTrue(server.dump().keySet().containsAll(PersistentZNodes.paths()));
+        assertEquals(clusterId, cluster.clusterId());
+        assertEquals(isDone ? 1003 : 1001, brokerId);
+    }
+
     private record Life(long czxid, int epoch) {}
 
-    private void start(int id) {
-        InMemoryMetadataStore store = server.connect();
+    private static ClusterCoordination connect(InMemoryMetadataStore store) {
         CoordinationEnvironment environment = new CoordinationEnvironment(
                 Time.SYSTEM,
                 bound -> 0,
@@ -116,8 +140,13 @@ class CoordinationFaultsTest {
                 new NoRegistrationMemory(),
                 new SystemThreads(),
                 new Metrics());
-        ClusterCoordination cluster = new StoreClusterCoordination(
+        return new StoreClusterCoordination(
                 store, environment, new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
+    }
+
+    private void start(int id) {
+        InMemoryMetadataStore store = server.connect();
+        ClusterCoordination cluster = connect(store);
         EndPoint endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "h" + id, 9092);
         Await.value(cluster.registerBroker(
                 new BrokerRegistration(id, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
