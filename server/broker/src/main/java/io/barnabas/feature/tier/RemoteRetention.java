@@ -56,7 +56,7 @@ final class RemoteRetention {
         }
         boolean isDue = view == null
                 ? replica.log().logStartOffset() < replica.log().localStartOffset()
-                : isDue(replica, view, replica.survey(view));
+                : isDue(replica, view, replica.survey(view)) || replica.mayListPurgedCopies(view);
         if (replica.moving.isRunning) {
             return;
         }

@@ -91,6 +91,10 @@ final class TieredReplica {
     private final PartitionState role;
     private final SeenCopies copies;
     private final FormerLog formerLog;
+
+    /** {@link LogTier#enablings} before the metadata was last read to its end for this log; -1 if it never was. */
+    private int caughtUpEnablings;
+
     private boolean isRetired;
     private volatile RemoteSummary survey = new RemoteSummary(0, 0, 0, null);
 
@@ -118,6 +122,9 @@ final class TieredReplica {
         this.role = partition.state();
         this.copies = new SeenCopies(context.store(), context.lookups());
         this.formerLog = new FormerLog(context, topicId, log.topicPartition().partition());
+        // A copied end that still counts shows that an earlier role has caught up.
+        int enablings = log.tier().enablings();
+        this.caughtUpEnablings = log.tier().copiedEnd() > 0 ? enablings : -1;
     }
 
     UnifiedLog log() {
@@ -179,7 +186,17 @@ final class TieredReplica {
 
     /** Returns the log with all metadata that was committed before this call. The result completes on the loop. */
     CompletableFuture<TierView> catchUp() {
-        return context.metadata().catchUp(topicId, topicPartition().partition()).thenApply(this::view);
+        int enablings = log.tier().enablings();
+        return context.metadata().catchUp(topicId, topicPartition().partition()).thenApply(segments -> {
+            caughtUpEnablings = Math.max(caughtUpEnablings, enablings);
+            return view(segments);
+        });
+    }
+
+    /** Whether the view may list copies that were deleted while the tier was off. None counts until the next {@link #catchUp}. */
+    boolean mayListPurgedCopies(TierView view) {
+        return caughtUpEnablings != log.tier().enablings()
+                && !view.segments().all().isEmpty();
     }
 
     private TierView view(PartitionSegments segments) {
@@ -203,7 +220,7 @@ final class TieredReplica {
         long end = view.copiedEnd(copies::mayExist);
         log.tier().copyCheck().setSeenEnd(copies.seenEnd(view));
         log.tier().copyCheck().setLimits(view::timestampLimit);
-        log.tier().setCopiedEnd(end > view.logStartOffset() ? end : 0, view.truncations());
+        log.tier().setCopiedEnd(end > view.logStartOffset() ? end : 0, view.truncations(), caughtUpEnablings);
         return end;
     }
 

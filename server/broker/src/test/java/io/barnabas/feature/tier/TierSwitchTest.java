@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.message.LeaveTierRequestData;
 import io.barnabas.common.message.LeaveTierResponseData;
@@ -18,6 +19,8 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.storage.tier.RemoteSegment.State;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;
@@ -182,6 +185,59 @@ class TierSwitchTest {
     }
 
     @Test
+    void shouldNotCountPurgedCopiesBeforeTheFirstRoundAfterSwitchingOnAgain() {
+        // Given
+        followWhileTheLeaderPurges();
+        broker.rounds(2);
+
+        // When
+        broker.setTopic(Tiering.TOPIC_SETTING, "true");
+        broker.deleteLocally();
+
+        // Then
+        assertStarts(2, 2);
+    }
+
+    @Test
+    void shouldCountCopiesAfterSwitchingOnAgainOnlyWhenTheMetadataHasCaughtUp() {
+        // Given a broker that has not read the deletions
+        followWhileTheLeaderPurges();
+        broker.cluster.lag = 2 * broker.store.objects.size();
+
+        // When
+        broker.setTopic(Tiering.TOPIC_SETTING, "true");
+        broker.rounds(2);
+        broker.deleteLocally();
+
+        // Then
+        assertStarts(2, 2);
+
+        // When the leader has copied offset 2 again
+        broker.cluster.lag = 0;
+        RemoteSegment old = List.copyOf(broker.store.objects.values()).get(2);
+        var again = new RemoteSegment(
+                old.topicId(),
+                old.partition(),
+                new Uuid(8, 8),
+                2,
+                2,
+                old.maxTimestampMs(),
+                2,
+                0,
+                old.epochs(),
+                old.sizeBytes(),
+                null,
+                State.COPY_STARTED,
+                null);
+        broker.write(again, State.COPY_STARTED, State.COPY_FINISHED);
+        broker.rounds(3);
+        broker.deleteLocally();
+
+        // Then
+        assertStarts(2, 3);
+    }
+
+    @Test
     void shouldKeepTheLogStartThroughARestart() throws IOException {
         // Given
         follower.setLocalStartOffset(1);
@@ -296,6 +352,15 @@ class TierSwitchTest {
                 assertThrows(ApiException.class, () -> handler().handle(client, new LeaveTierRequestData()));
 
         assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED, refusal.error());
+    }
+
+    /** Leaves the offsets 2 to 4 on the disk. The broker has not yet read that the copies of 2 and 3 are deleted. */
+    private void followWhileTheLeaderPurges() {
+        assertDone(prepare(PURGING));
+        broker.elect(2, 0);
+        switchOff();
+        broker.cluster.run(LeaveTierHandler.PAUSE_MS);
+        broker.store.objects.values().forEach(each -> broker.write(each, State.DELETE_STARTED, State.DELETE_FINISHED));
     }
 
     private void switchOff() {

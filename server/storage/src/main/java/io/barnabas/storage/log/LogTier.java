@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,11 +51,15 @@ public final class LogTier {
     private final LogRepair repair;
     private final CopyCheck copyCheck;
 
-    private volatile Copied copied = new Copied(0, 0);
+    private final AtomicInteger enablings = new AtomicInteger();
+    private volatile Copied copied = new Copied(0, 0, 0);
     private volatile @Nullable Long pausedUntilNs;
 
-    /** An end of the copied records. It counts until the next truncation, after which the log may have other records there. */
-    private record Copied(long end, int truncations) {}
+    /**
+     * An end of the copied records. It counts until the next truncation, after which the log may have other records there, and until the
+     * tier is next {@link #enablings switched on}.
+     */
+    private record Copied(long end, int truncations, int enablings) {}
 
     /**
      * A rolled segment that is ready to be copied.
@@ -95,6 +100,18 @@ public final class LogTier {
     /** Whether the topic's settings ask for tiered storage. Internal topics never have it. */
     public boolean isEnabled() {
         return local.isTierEnabled();
+    }
+
+    /** How often the tier was switched on for this log. While it was off, the copies of local records may have been deleted. */
+    public int enablings() {
+        return enablings.get();
+    }
+
+    /** Must precede a change of the settings, so that local retention never sees the new ones with the old copied end. */
+    void beforeConfigChange(LogConfig next) {
+        if (!isEnabled() && local.context().isTierEnabled(next)) {
+            enablings.incrementAndGet();
+        }
     }
 
     /** Whether segments should move to the tier now. Otherwise none is copied, and local retention deletes none. */
@@ -167,16 +184,22 @@ public final class LogTier {
     /** The offset after the last one that is known to be copied; 0 if unknown. Local retention deletes only below it. */
     public long copiedEnd() {
         Copied known = copied;
-        return known.truncations() == truncation.truncations() ? known.end() : 0;
+        return known.truncations() == truncation.truncations() && known.enablings() == enablings() ? known.end() : 0;
     }
 
     /**
      * Sets the end of the unbroken run of remote segments that have this log's records from the local start offset on.
      *
      * @param truncations {@link UnifiedLog#truncations} before the caller has read the {@link #epochs}
+     * @param enablings {@link #enablings} before the caller has caught up with the metadata of the tier
      */
+    public void setCopiedEnd(long offset, int truncations, int enablings) {
+        copied = new Copied(offset, truncations, enablings);
+    }
+
+    /** Sets a copied end that is known to hold under the present settings. */
     public void setCopiedEnd(long offset, int truncations) {
-        copied = new Copied(offset, truncations);
+        setCopiedEnd(offset, truncations, enablings());
     }
 
     public CopyCheck copyCheck() {

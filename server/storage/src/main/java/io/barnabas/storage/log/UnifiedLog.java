@@ -136,6 +136,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
     /** Replaces the configuration, which takes effect with the next append, roll, or retention run. */
     public void updateConfig(LogConfig newConfig) {
         LogConfig old = config();
+        tier.beforeConfigChange(newConfig);
         local.updateConfig(newConfig);
         if ((old.compact() && !newConfig.compact()) || (newConfig.encrypted() && !old.encrypted())) {
             replacements.abort();
