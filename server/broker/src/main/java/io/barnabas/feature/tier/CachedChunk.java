@@ -51,7 +51,9 @@ final class CachedChunk {
     /** Whether readers no longer get it, because others wait for its space. */
     boolean isRetired;
 
+    /** The time from which its file counts as being in the page cache. */
     long loadedNs;
+
     boolean isLoading;
 
     CachedChunk(ChunkRange range, CacheDir dir, Path path) {

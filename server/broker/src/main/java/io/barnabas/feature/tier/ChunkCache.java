@@ -251,6 +251,8 @@ final class ChunkCache {
         account(entry, 1);
         downloads++;
         quota.take(range.sizeBytes());
+        // Not at the end: the first pages of a slow download are written long before it.
+        entry.loadedNs = time.nanoseconds();
         store.submit(range.segment(), range.sizeBytes(), remote -> {
                     Chunk chunk = ChunkDownload.run(remote, range, entry.dir.placeFor(entry.path, range.sizeBytes()));
                     if (!entry.download.complete(chunk)) {
@@ -276,7 +278,6 @@ final class ChunkCache {
                 Chunk chunk = entry.download.join();
                 entry.chunk = chunk;
                 entry.downloadedMs = entry.usedMs;
-                entry.loadedNs = time.nanoseconds();
                 entry.dir.writtenBytes += entry.range.sizeBytes();
                 heapBytes += chunk.heapBytes();
                 store.onDownloaded(entry.range.segment(), entry.range.sizeBytes());

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -198,6 +199,43 @@ class ChunkCacheTest {
 
         // Then
         assertTrue(read.pending().isNew());
+        assertEquals(List.of(0L), offsets(tier.read(0, 1)));
+        assertEquals(1, tier.readsOf(RECORDS));
+    }
+
+    @Test
+    void shouldCountTheTimeInThePageCacheFromTheStartOfASlowDownload() {
+        // Given
+        tierChunks(1);
+        tier.tryRead(0, 1);
+        tier.calls.remove().run();
+        // The file is written, but the cache learns of it only later.
+        tier.time.pass(3, TimeUnit.SECONDS);
+        tier.settle();
+        assertNull(tier.tryRead(0, 1).pending());
+        tier.pass(7_000);
+
+        // When
+        FetchDataInfo read = tier.tryRead(0, 1);
+
+        // Then
+        assertNotNull(read.pending());
+        assertEquals(List.of(0L), offsets(tier.read(0, 1)));
+        assertEquals(1, tier.readsOf(RECORDS));
+    }
+
+    @Test
+    void shouldServeAChunkWhoseDownloadOutlastsThePageCache() {
+        // Given
+        tierChunks(1);
+        tier.tryRead(0, 1);
+        tier.pass(20_000);
+
+        // When
+        tier.settle();
+
+        // Then
+        assertTrue(tier.tryRead(0, 1).pending().isNew());
         assertEquals(List.of(0L), offsets(tier.read(0, 1)));
         assertEquals(1, tier.readsOf(RECORDS));
     }
