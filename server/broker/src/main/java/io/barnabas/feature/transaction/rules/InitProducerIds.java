@@ -97,11 +97,12 @@ final class InitProducerIds {
 
     /**
      * Whether the producer has not seen its newest epoch: the request repeats one whose response was lost, or the end of a transaction of
-     * version 2 has raised the epoch.
+     * version 2 has raised the epoch. After a failover, only a record of version 2 shows that.
      */
     private static boolean isRetry(TransactionEntry entry, InitProducerIdRequest request) {
         return request.hasExpected()
                 && (request.expected().equals(entry.former())
+                        || entry.metadata().wasRequestedBy(request.expected())
                         || entry.metadata().hasCompleted(request.expected()));
     }
 
@@ -137,7 +138,7 @@ final class InitProducerIds {
         String transactionalId = request.transactionalId();
         TransactionMetadata next = TransactionMetadata.empty(
                         transactionalId, producer, request.timeoutMs(), request.nowMs())
-                .withVersion(versionOf(request));
+                .requestedBy(former, versionOf(request));
         return writes.write(
                 next, () -> requireNonNull(transactions.find(transactionalId)).setFormer(former), error -> {
                     if (error != Errors.NONE) {

@@ -23,7 +23,8 @@ import java.util.TreeSet;
  * @param version the version of the latest transaction, or the one that a new producer may use. If it is 2 and the transaction has ended, its end has raised the epoch
  * @param nextProducerId the id that the producer uses next because the epoch has overflowed, while the markers with the old one are
  *     written; otherwise -1
- * @param previousProducerId the id before such an overflow, from the completion until the next change; otherwise -1
+ * @param previousProducerId the id before such an overflow, from the completion until the next change. In the empty state of version 2,
+ *     the id with which the producer has requested this epoch. Otherwise -1
  */
 public record TransactionMetadata(
         String transactionalId,
@@ -62,7 +63,12 @@ public record TransactionMetadata(
                 NO_PRODUCER_ID);
     }
 
-    TransactionMetadata withVersion(TransactionVersion used) {
+    /**
+     * Adds what InitProducerId has shown about the producer. Only the records of version 2 have a field for its former id.
+     *
+     * @param former the id and epoch in its request; {@link ProducerIdAndEpoch#NONE} if it has just started
+     */
+    TransactionMetadata requestedBy(ProducerIdAndEpoch former, TransactionVersion used) {
         return new TransactionMetadata(
                 transactionalId,
                 producerId,
@@ -74,7 +80,7 @@ public record TransactionMetadata(
                 lastUpdateMs,
                 used,
                 nextProducerId,
-                previousProducerId);
+                used == TransactionVersion.V2 ? former.producerId() : NO_PRODUCER_ID);
     }
 
     /** Adds partitions to the transaction, and begins one if none is open. */
@@ -154,11 +160,18 @@ public record TransactionMetadata(
 
     /** Whether the last change has completed a transaction of version 2 with this id and epoch. Its producer may not know that yet. */
     boolean hasCompleted(ProducerIdAndEpoch producer) {
-        if (version != TransactionVersion.V2
-                || (state != TransactionState.COMPLETE_COMMIT && state != TransactionState.COMPLETE_ABORT)) {
-            return false;
-        }
-        return previousProducerId == NO_PRODUCER_ID
+        return version == TransactionVersion.V2
+                && (state == TransactionState.COMPLETE_COMMIT || state == TransactionState.COMPLETE_ABORT)
+                && follows(producer);
+    }
+
+    /** Whether the record shows that the producer with this id and epoch has requested the current ones, and not a successor. */
+    boolean wasRequestedBy(ProducerIdAndEpoch producer) {
+        return state == TransactionState.EMPTY && previousProducerId != NO_PRODUCER_ID && follows(producer);
+    }
+
+    private boolean follows(ProducerIdAndEpoch producer) {
+        return previousProducerId == NO_PRODUCER_ID || previousProducerId == producerId
                 ? producer.producerId() == producerId && producer.epoch() + 1 == producerEpoch
                 : producer.producerId() == previousProducerId && producer.epoch() + 1 == Short.MAX_VALUE;
     }

@@ -97,6 +97,56 @@ class TransactionVersion2Test {
         assertEquals("Ongoing 100/2 t[0]", world.describe("a"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldRepeatTheAnswerToInitProducerIdAfterAFailover(int knownEpoch) {
+        // Given
+        commitFirst();
+        String next = "100/" + (knownEpoch + 1);
+        assertEquals(next, world.init("a", 100, knownEpoch));
+
+        // When / Then
+        for (int i = 0; i < 2; i++) {
+            world.failOver(true);
+            assertEquals("PRODUCER_FENCED", world.init("a", 100, knownEpoch + 2));
+            assertEquals(next, world.init("a", 100, knownEpoch));
+        }
+        assertEquals("NONE", world.join("a", producer(100, knownEpoch + 1), "t-0"));
+        world.failOver(true);
+        assertEquals("PRODUCER_FENCED", world.init("a", 100, knownEpoch));
+    }
+
+    @Test
+    void shouldRepeatTheNewIdAfterAFailover() {
+        // Given
+        beginLastTransaction();
+        timeOut();
+        assertEquals("101/0", world.init("a", LAST.producerId(), LAST.epoch()));
+
+        // When
+        world.failOver(true);
+
+        // Then
+        assertEquals("PRODUCER_FENCED", world.init("a", LAST.producerId(), LAST.epoch() - 1));
+        assertEquals("101/0", world.init("a", LAST.producerId(), LAST.epoch()));
+    }
+
+    @Test
+    void shouldNotGiveAZombieTheEpochOfItsSuccessorAfterAFailover() {
+        // Given
+        commitFirst();
+        assertEquals("100/2", world.init("a", 100, 1));
+        var successor = new InitProducerIdRequest(world.nowMs, "a", 60_000, ProducerIdAndEpoch.NONE, 200);
+        assertEquals("100/3", world.init(successor.withVersion2()).get());
+
+        // When
+        world.failOver(true);
+
+        // Then
+        assertEquals("PRODUCER_FENCED", world.init("a", 100, 1));
+        assertEquals("PRODUCER_FENCED", world.init("a", 100, 2));
+    }
+
     @Test
     void shouldAbortButNotCommitAnEmptyTransaction() {
         // Given

@@ -180,9 +180,11 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
     }
 
     AtomicReference<String> init(String id, ProducerIdAndEpoch expected, int timeoutMs) {
-        return sendRequest((each, reply) -> each.initProducerId(
-                new InitProducerIdRequest(nowMs, id, timeoutMs, expected, nextProducerId++),
-                result -> reply.accept(text(result))));
+        return init(new InitProducerIdRequest(nowMs, id, timeoutMs, expected, nextProducerId++));
+    }
+
+    AtomicReference<String> init(InitProducerIdRequest request) {
+        return sendRequest((each, reply) -> each.initProducerId(request, result -> reply.accept(text(result))));
     }
 
     private static String text(ProducerEpochResult result) {
