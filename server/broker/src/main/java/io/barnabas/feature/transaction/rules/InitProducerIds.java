@@ -140,7 +140,7 @@ final class InitProducerIds {
                         transactionalId, producer, request.timeoutMs(), request.nowMs())
                 .requestedBy(former, versionOf(request));
         return writes.write(
-                next, () -> requireNonNull(transactions.find(transactionalId)).setFormer(former), error -> {
+                next, () -> requireNonNull(transactions.find(transactionalId)).onInitialized(former), error -> {
                     if (error != Errors.NONE) {
                         log.info(
                                 "Returning {} error code to client for {}'s InitProducerId request",

@@ -84,7 +84,6 @@ final class TransactionDescriptions {
         } else if (metadata.state() != TransactionState.EMPTY) {
             return metadata.startMs() > switchMs;
         }
-        boolean isNewProducer = entry.former().equals(ProducerIdAndEpoch.NONE);
-        return isNewProducer && metadata.lastUpdateMs() > switchMs;
+        return entry.isNewProducer() && metadata.lastUpdateMs() > switchMs;
     }
 }

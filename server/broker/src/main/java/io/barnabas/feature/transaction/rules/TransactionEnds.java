@@ -154,7 +154,7 @@ final class TransactionEnds {
     /** Prepares an end that has a new epoch. An earlier InitProducerId can then no longer be repeated. */
     private CoordinatorResult fence(TransactionEntry entry, TransactionMetadata next, Consumer<Errors> reply) {
         Runnable onCommitted = () -> {
-            entry.setFormer(ProducerIdAndEpoch.NONE);
+            entry.forgetFormer();
             onPrepared(next.transactionalId());
         };
         return prepare(next, onCommitted, reply);

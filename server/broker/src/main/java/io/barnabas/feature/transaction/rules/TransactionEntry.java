@@ -12,6 +12,8 @@ final class TransactionEntry {
     private boolean uncommitted;
     /** The producer's id and epoch before it requested the current ones (KIP-360). */
     private ProducerIdAndEpoch former = ProducerIdAndEpoch.NONE;
+    /** Whether the latest record is the start of a producer. False if it was loaded, because records of version 1 do not show that. */
+    private boolean newProducer;
     /** Partitions that still lack their marker. */
     private final Set<TopicPartition> unmarked = new TreeSet<>();
 
@@ -25,6 +27,7 @@ final class TransactionEntry {
     void onRecord(TransactionMetadata written) {
         metadata = written;
         uncommitted = true;
+        newProducer = false;
         outdated = false;
         unmarked.clear();
         if (written.state().isPrepare()) {
@@ -57,8 +60,18 @@ final class TransactionEntry {
         return former;
     }
 
-    void setFormer(ProducerIdAndEpoch producer) {
-        former = producer;
+    /** The record of an InitProducerId with this id and epoch is committed. */
+    void onInitialized(ProducerIdAndEpoch expected) {
+        former = expected;
+        newProducer = expected.equals(ProducerIdAndEpoch.NONE);
+    }
+
+    void forgetFormer() {
+        former = ProducerIdAndEpoch.NONE;
+    }
+
+    boolean isNewProducer() {
+        return newProducer;
     }
 
     /** The partitions that still lack their marker, in ascending order. */

@@ -67,7 +67,7 @@ final class TransactionPartitions {
             return CoordinatorResult.respond(() -> reply.accept(Errors.COORDINATOR_NOT_AVAILABLE));
         }
         // The producer uses its epoch. So an InitProducerId with the former one is late, and must not abort.
-        entry.setFormer(ProducerIdAndEpoch.NONE);
+        entry.forgetFormer();
         return writes.write(entry.metadata().withPartitions(partitions, version, nowMs), () -> {}, reply);
     }
 

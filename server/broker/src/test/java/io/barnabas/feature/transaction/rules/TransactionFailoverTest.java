@@ -40,6 +40,23 @@ class TransactionFailoverTest {
     }
 
     @Test
+    void shouldStillListAProducerThatMayBeChangingToVersion2() {
+        // Given
+        world.init("a");
+        long switchMs = world.nowMs;
+        world.waitMs(1);
+        assertEquals("100/1", world.init("a", 100, 0));
+
+        // When
+        world.failOver(true);
+
+        // Then
+        assertEquals(List.of("a"), world.mayUseVersion2(switchMs));
+        world.init("a");
+        assertEquals(List.of(), world.mayUseVersion2(switchMs));
+    }
+
+    @Test
     void shouldGoOnWithAnOngoingTransaction() {
         // Given
         world.init("a");

@@ -323,6 +323,16 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
         return ids;
     }
 
+    /** The ids that {@code check-transactions} lists. */
+    List<String> mayUseVersion2(long switchMs) {
+        List<String> ids = new ArrayList<>();
+        partition.run(
+                each -> each.describeVersions(
+                        nowMs, switchMs, listed -> listed.forEach(one -> ids.add(one.transactionalId())), error -> {}),
+                error -> {});
+        return ids;
+    }
+
     @Override
     public long append(List<CoordinatorRecord> records, long timestampMs) {
         if (appendFailure != null) {
