@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.feature.tier.rules.MetadataReplay;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
@@ -45,31 +46,38 @@ final class RemoteDeleter {
 
     /** Deletes the segments of one partition in their order, while the condition holds. The first failure ends it. */
     CompletableFuture<Void> delete(List<RemoteSegment> segments, BooleanSupplier condition) {
+        return purge(segments, Long.MAX_VALUE, condition);
+    }
+
+    /** Like {@link #delete(List, BooleanSupplier)}, but the log keeps its records from this offset on, so they have not expired. */
+    CompletableFuture<Void> purge(List<RemoteSegment> segments, long keptOffset, BooleanSupplier condition) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        deleteNext(segments.iterator(), condition, done);
+        deleteNext(segments.iterator(), keptOffset, condition, done);
         return done;
     }
 
-    private void deleteNext(Iterator<RemoteSegment> rest, BooleanSupplier condition, CompletableFuture<Void> done) {
+    private void deleteNext(
+            Iterator<RemoteSegment> rest, long keptOffset, BooleanSupplier condition, CompletableFuture<Void> done) {
         if (!rest.hasNext() || !condition.getAsBoolean()) {
             done.complete(null);
             return;
         }
         var unused = deletions
-                .run(() -> condition.getAsBoolean() ? delete(rest.next()) : completedFuture(null))
+                .run(() -> condition.getAsBoolean() ? delete(rest.next(), keptOffset) : completedFuture(null))
                 .whenComplete((nothing, thrown) -> {
                     if (thrown == null) {
-                        deleteNext(rest, condition, done);
+                        deleteNext(rest, keptOffset, condition, done);
                     } else {
                         done.completeExceptionally(thrown);
                     }
                 });
     }
 
-    private CompletableFuture<Void> delete(RemoteSegment segment) {
+    private CompletableFuture<Void> delete(RemoteSegment segment, long keptOffset) {
+        int brokerId = segment.endOffset() < keptOffset ? context.broker().brokerId() : MetadataReplay.PURGED;
         CompletableFuture<Void> begun = segment.state() == State.DELETE_STARTED
                 ? completedFuture(null)
-                : context.write(segment, State.DELETE_STARTED);
+                : context.write(segment, State.DELETE_STARTED, brokerId);
         return begun.thenCompose(nothing -> deleteObjects(segment))
                 .thenCompose(nothing -> context.write(segment, State.DELETE_FINISHED))
                 .thenRun(() -> LOG.info("Deleted {}", segment));

@@ -91,7 +91,7 @@ final class RemoteRetention {
                                     reply.name() + " has records only in the tier. Set remote.storage.enable=true");
                         }
                     }
-                    return deleter.delete(due, () -> replica.isCurrent() && replica.isPurging());
+                    return deleter.purge(due, view.logStartOffset(), () -> replica.isCurrent() && replica.isPurging());
                 });
         track(replica, purged);
     }

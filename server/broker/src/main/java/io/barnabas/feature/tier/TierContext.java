@@ -63,11 +63,12 @@ record TierContext(
 
     /** Writes the next state of a segment to the metadata. See {@link TierMetadata#write}. */
     CompletableFuture<Void> write(RemoteSegment segment, State state) {
+        return write(segment, state, broker.brokerId());
+    }
+
+    CompletableFuture<Void> write(RemoteSegment segment, State state, int brokerId) {
         return metadata.write(segment.with(
-                state,
-                segment.customMetadata(),
-                broker.brokerId(),
-                broker.time().milliseconds()));
+                state, segment.customMetadata(), brokerId, broker.time().milliseconds()));
     }
 
     /** Returns a future that completes on the loop like the given one. */

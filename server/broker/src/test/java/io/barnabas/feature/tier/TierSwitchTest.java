@@ -238,6 +238,30 @@ class TierSwitchTest {
     }
 
     @Test
+    void shouldNotTakePurgedCopiesForExpiredRecordsWhenLaterMetadataIsLost() {
+        // Given offsets 2 and 3, which were purged, copied again, and deleted locally
+        assertDone(prepare(PURGING));
+        follower.setIsEnabled(false);
+        switchOff();
+        broker.cluster.run(LeaveTierHandler.PAUSE_MS);
+        assertEquals(List.of(), broker.store.offsets());
+        int purgedEnd = broker.cluster.log.size();
+        broker.setTopic(Tiering.TOPIC_SETTING, "true");
+        broker.rounds(3);
+        broker.deleteLocally();
+        assertStarts(2, 4);
+
+        // When
+        broker.cluster.log.subList(purgedEnd, broker.cluster.log.size()).clear();
+        broker.cluster.elect(1);
+        broker.rounds(5);
+
+        // Then the start stays, because a rebuild leaves out what is below it
+        assertStarts(2, 4);
+        assertTrue(broker.status().problem().contains("No remote segment is known for offsets 2 to 3"));
+    }
+
+    @Test
     void shouldKeepTheLogStartThroughARestart() throws IOException {
         // Given
         follower.setLocalStartOffset(1);

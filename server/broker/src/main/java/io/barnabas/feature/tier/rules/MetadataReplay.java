@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * segment.
  */
 public final class MetadataReplay {
+    /** The broker id in the DELETE_STARTED record of a copy whose records stay in the log. Such a deletion is no expiry. */
+    public static final int PURGED = -3;
+
     /** The deleted segments that are remembered, so that a repeated first record does not bring them back. */
     private static final int MAX_TOMBSTONES = 500;
 
@@ -129,7 +132,10 @@ public final class MetadataReplay {
             forget(owner, before);
             return;
         }
-        if (before.state() == State.COPY_FINISHED && update.state() == State.DELETE_STARTED && !owner.isDeleted()) {
+        if (before.state() == State.COPY_FINISHED
+                && update.state() == State.DELETE_STARTED
+                && update.brokerId() != PURGED
+                && !owner.isDeleted()) {
             owner = owner.withExpired(Lineage.lastEpochOf(before), before.endOffset());
         }
         // The store may need the custom metadata for the deletion, and the deleting broker may not have seen it yet.
