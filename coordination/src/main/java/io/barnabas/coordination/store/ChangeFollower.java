@@ -187,7 +187,8 @@ public final class ChangeFollower {
         CompletableFuture<Void> run() {
             List<Task> steps = new ArrayList<>();
             if (load != null) {
-                steps.add(() -> StoreFutures.createMissing(store, state.paths()));
+                steps.add(
+                        () -> StoreFutures.repeatIfUnanswered(() -> StoreFutures.createMissing(store, state.paths())));
             }
             // All at once, so that they precede a read that follows the start.
             steps.add(() -> Futures.all(state.folders().stream().map(this::list).toList()));

@@ -97,6 +97,20 @@ class ChangeFollowerTest {
     }
 
     @Test
+    void shouldStartAlthoughTheCreationOfAFolderGetsNoAnswer() {
+        // Given
+        var state = new ChangeFollower.State("others", List.of("/others"), List.of(), () -> DONE);
+        store.loseReplies(1);
+
+        // When
+        CompletableFuture<Void> started = new ChangeFollower(store, time, timer, metrics, state).start(() -> DONE);
+
+        // Then the first attempt succeeds, because a broker exits if that of its ACLs fails
+        started.join();
+        assertEquals(List.of(), backoffsMs);
+    }
+
+    @Test
     void shouldReloadAfterEveryNewSession() {
         // When
         store.expire();
