@@ -81,8 +81,7 @@ final class InitProducerIds {
         if (!request.hasFreshProducerId()) {
             return CoordinatorResult.respond(() -> reply.accept(ProducerEpochResult.withoutProducerId()));
         }
-        return give(
-                request, new ProducerIdAndEpoch(request.freshProducerId(), (short) 0), ProducerIdAndEpoch.NONE, reply);
+        return give(request, new ProducerIdAndEpoch(request.freshProducerId(), (short) 0), request.expected(), reply);
     }
 
     /** Whether the request has an outdated producer id or epoch and is not a retry. */

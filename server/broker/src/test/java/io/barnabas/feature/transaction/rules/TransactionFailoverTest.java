@@ -57,6 +57,29 @@ class TransactionFailoverTest {
     }
 
     @Test
+    void shouldRepeatTheAnswerToAProducerWhoseIdHasExpired() {
+        // Given
+        assertEquals("100/0", world.init("a", 7, 3));
+
+        // When / Then
+        assertEquals("100/0", world.init("a", 7, 3));
+        assertEquals("PRODUCER_FENCED", world.init("a", 7, 2));
+    }
+
+    @Test
+    void shouldNotTakeAProducerWhoseIdHasExpiredForOneThatHasJustStarted() {
+        // Given
+        long switchMs = world.nowMs;
+        world.waitMs(1);
+
+        // When
+        world.init("a", 7, 3);
+
+        // Then
+        assertEquals(List.of("a"), world.mayUseVersion2(switchMs));
+    }
+
+    @Test
     void shouldGoOnWithAnOngoingTransaction() {
         // Given
         world.init("a");
