@@ -268,7 +268,7 @@ public final class TransactionMarkerSender {
         boolean givenUp = false;
         for (TopicPartition partition : sent.partitions()) {
             Errors error = errors.getOrDefault(partition, Errors.UNKNOWN_SERVER_ERROR);
-            switch (MarkerErrors.of(error, sent.marker().version())) {
+            switch (MarkerErrors.of(error)) {
                 case DONE -> done.add(partition);
                 case OUTDATED -> {
                     sent.term().onOutdated(sent.marker());

@@ -281,21 +281,19 @@ class TransactionMarkerSenderTest {
 
     @Test
     void shouldGiveUpWhereAnotherCoordinatorHasTheSay() {
-        for (Errors fenced : List.of(Errors.TRANSACTION_COORDINATOR_FENCED, Errors.INVALID_PRODUCER_EPOCH)) {
-            // Given
-            cluster(List.of(1), 1, 1, 1);
-            send(10, 0, 1, 2);
-            // When
-            respond(1, partition -> switch (partition.partition()) {
-                case 0 -> fenced;
-                case 1 -> Errors.NOT_ENOUGH_REPLICAS;
-                default -> Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT;
-            });
-            executor.advance(1_000);
-            // Then
-            assertEquals("", sentTo(1));
-        }
-        assertEquals(List.of("id10[t-2]", "id10[t-2]"), written);
+        // Given
+        cluster(List.of(1), 1, 1, 1);
+        send(10, 0, 1, 2);
+        // When
+        respond(1, partition -> switch (partition.partition()) {
+            case 0 -> Errors.TRANSACTION_COORDINATOR_FENCED;
+            case 1 -> Errors.NOT_ENOUGH_REPLICAS;
+            default -> Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT;
+        });
+        executor.advance(1_000);
+        // Then
+        assertEquals("", sentTo(1));
+        assertEquals(List.of("id10[t-2]"), written);
     }
 
     @Test
@@ -316,6 +314,17 @@ class TransactionMarkerSenderTest {
         respond(1, partition -> Errors.NONE);
         // Then
         assertEquals(List.of("outdated", "a[t-0]", "a[t-1]"), written);
+    }
+
+    @Test
+    void shouldFinishAMarkerOfVersion1ThatIsTooOldForAPartition() {
+        // Given
+        cluster(List.of(1), 1);
+        send(10, 0);
+        // When
+        respond(1, partition -> Errors.INVALID_PRODUCER_EPOCH);
+        // Then
+        assertEquals(List.of("outdated", "id10[t-0]"), written);
     }
 
     @Test
