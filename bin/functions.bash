@@ -11,6 +11,10 @@ property() {
 # pause SECONDS: like sleep, without starting a program.
 pause() { read -rt "$1" <> <(:) || :; }
 
+# macOS has no timeout, and the read of its bash 3.2 takes only whole seconds.
+command -v timeout > /dev/null || timeout() { perl -e 'alarm shift; exec { $ARGV[0] } @ARGV or exit 127' "$@"; }
+[ "${BASH_VERSINFO[0]}" -ge 4 ] || pause() { sleep "$1"; }
+
 # command_line PID: prints nothing if there is no such process. A minimal Linux has no ps.
 command_line() {
   if [ -d /proc/self ]; then tr '\0' ' ' 2> /dev/null < "/proc/$1/cmdline"; else ps -o args= -p "$1"; fi
