@@ -136,6 +136,31 @@ class StoppedLogTest {
     }
 
     @Test
+    void shouldVerifyFlushedBatchesIfAnIndexIsDamaged() throws IOException {
+        for (var damage : List.of(
+                Map.entry(LogFileNames.TIME_INDEX, new byte[0]),
+                Map.entry(LogFileNames.TIME_INDEX, new byte[120]),
+                Map.entry(LogFileNames.TXN_INDEX, new byte[7]))) {
+            // Given
+            Map<String, byte[]> files = copy();
+            Damage.CORRUPT_RECORD.change.apply(files, name(8, LogFileNames.LOG), BATCH_BYTES);
+            files.put(name(8, damage.getKey()), damage.getValue());
+            // When, Then
+            assertEnd(new LastBatch(10, 4), files, crash(14));
+        }
+    }
+
+    @Test
+    void shouldTrustAnEmptyTimeIndexBeforeTheFirstEntryOfTheOffsetIndex() throws IOException {
+        // Given
+        Map<String, byte[]> files = copy();
+        Damage.CORRUPT_RECORD.change.apply(files, name(8, LogFileNames.LOG), 0);
+        files.put(name(8, LogFileNames.TIME_INDEX), new byte[0]);
+        // When, Then
+        assertEnd(new LastBatch(END, BATCHES - 1), files, crash(10));
+    }
+
+    @Test
     void shouldReadASwapFileInsteadOfTheSegmentsThatItReplaces() throws IOException {
         // Given a swap of the first two segments, which has deleted only one of them, and an empty active segment
         Map<String, byte[]> files = copy();

@@ -1,7 +1,9 @@
 package io.barnabas.storage.log.stopped;
 
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.index.OffsetPosition;
+import io.barnabas.storage.log.index.TransactionIndex;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,11 +120,11 @@ final class RecoveryForecast {
     }
 
     /**
-     * Whether recovery trusts the flushed part of a segment after a crash. It needs the time index for that, and the headers from the last
+     * Whether recovery trusts the flushed part of a segment after a crash. It needs the indexes for that, and the headers from the last
      * producer snapshot on.
      */
     private boolean isTrusted(long base, long flushedEnd) throws IOException {
-        if (!Files.exists(file(base, LogFileNames.TIME_INDEX))) {
+        if (hasLostTimeIndex(base, flushedEnd) || hasDamagedTxnIndex(base)) {
             return false;
         }
         Long snapshot = LogFileNames.offsets(names, LogFileNames.SNAPSHOT).floor(flushedEnd);
@@ -138,6 +140,33 @@ final class RecoveryForecast {
                 isReadable = segment.next();
             }
             return isReadable;
+        }
+    }
+
+    /** Whether the time index is missing, or has no entry although a flushed batch with a timestamp is in the offset index. */
+    private boolean hasLostTimeIndex(long base, long flushedEnd) throws IOException {
+        Path path = file(base, LogFileNames.TIME_INDEX);
+        if (!Files.exists(path)) {
+            return true;
+        }
+        try (StoppedIndex times = new StoppedIndex(path, base, StoppedIndex.TIME_ENTRY)) {
+            if (times.entries() != 0 && times.timestamp(0) > 0) {
+                return false;
+            }
+        }
+        OffsetPosition entry = StoppedIndex.floor(file(base, LogFileNames.INDEX), base, flushedEnd - 1);
+        try (StoppedSegment segment = new StoppedSegment(file(base, LogFileNames.LOG))) {
+            segment.seek(entry.position());
+            return entry.position() > 0 && segment.next() && segment.header().maxTimestamp() > 0;
+        }
+    }
+
+    private boolean hasDamagedTxnIndex(long base) throws IOException {
+        try {
+            new TransactionIndex(file(base, LogFileNames.TXN_INDEX)).sanityCheck(base);
+            return false;
+        } catch (CorruptIndexException e) {
+            return true;
         }
     }
 
