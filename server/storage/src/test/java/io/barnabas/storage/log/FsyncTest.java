@@ -97,6 +97,26 @@ class FsyncTest {
     }
 
     @Test
+    void shouldKeepItsStartAfterItHasLeftTheTier() throws IOException {
+        // Given
+        log.flush();
+        copyAndExpireBelow(3);
+        log.deleteOldSegments();
+        volume.flushAll();
+        log.maybeIncrementLogStartOffset(3);
+        set("remote.storage.enable", "false");
+
+        // When
+        log.tier().forgetRemotePast();
+        volume.loseAllUnflushed();
+
+        // Then
+        load(0, 5);
+        assertEquals(3, log.logStartOffset());
+        assertFalse(log.tier().wasTiered());
+    }
+
+    @Test
     void shouldKeepTheEpochsOfSegmentsBeforeItDeletesThemLocally() throws IOException {
         // Given
         log.flush();

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The log has one record in each of the segments 0 to 2. Only the last one is open. */
@@ -86,6 +87,54 @@ class LogRepairTest {
         log.updateHighWatermark(4);
         log.repair().check();
         assertFalse(Files.exists(file(4, LogFileNames.INCOMPLETE)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, delete, true", "0, compact, false", "1, delete, false", "0 2, delete, false"})
+    void shouldLeaveOnlyAMissingStartToRetention(String lost, String policy, boolean expected) throws IOException {
+        // Given
+        fixture.append(log, 1, 600);
+        restart();
+        log.updateConfig(LogConfig.of(Map.of("cleanup.policy", policy)));
+
+        // When
+        for (String offset : lost.split(" ")) {
+            Files.delete(file(Long.parseLong(offset), LogFileNames.LOG));
+        }
+        log.repair().check();
+
+        // Then
+        assertTrue(log.repair().hasGaps());
+        assertEquals(expected, log.repair().lacksOnlyStart());
+    }
+
+    @Test
+    void shouldNoticeAtTheStartThatASegmentWasEmptied() throws IOException {
+        // Given
+        log.close();
+        Files.write(file(1, LogFileNames.LOG), new byte[0]);
+
+        // When
+        log = fixture.loadClean(CONFIG, 3);
+
+        // Then
+        assertTrue(log.repair().hasGaps());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 3, false", "4, 3, true", "3, 4, true"})
+    void shouldHaveLostRecordsIfItEndsBelowACheckpoint(long recoveryPoint, long highWatermark, boolean expected)
+            throws IOException {
+        // Given
+        log.close();
+        var checkpoint = new LogLoader.Checkpoint(recoveryPoint, 0, highWatermark, false);
+        LogLoader loader = new LogLoader(fixture.context(), fixture.directory(), LogConfig.of(CONFIG), checkpoint);
+
+        // When
+        log = loader.load();
+
+        // Then
+        assertEquals(expected, loader.hasLostRecords());
     }
 
     @Test

@@ -146,6 +146,87 @@ class LogTierTest extends FiveSegments {
     }
 
     @Test
+    void shouldForgetItsCopiedEndOnlyWhenTheTierIsSwitchedOnAgain() {
+        tier.setCopiedEnd(2, log.truncations());
+        set("local.retention.ms", "1");
+        set("remote.storage.enable", "false");
+        set("retention.ms", "-1");
+        assertEquals(2, tier.copiedEnd());
+
+        set("remote.storage.enable", "true");
+        log.deleteOldSegments();
+
+        assertEquals(0, tier.copiedEnd());
+        assertEquals(0, log.localStartOffset());
+    }
+
+    @Test
+    void shouldDeleteNothingLocallyDuringAPause() {
+        tier.pause(100);
+
+        fixture.now += 99;
+        deleteLocallyBelow(2);
+        assertEquals(0, log.localStartOffset());
+
+        fixture.now++;
+        deleteLocallyBelow(2);
+        assertEquals(2, log.localStartOffset());
+    }
+
+    @Test
+    void shouldForgetItsRemotePastOnlyWhenNoRecordIsOnlyRemote() {
+        deleteLocallyBelow(2);
+
+        tier.forgetRemotePast();
+        assertTrue(tier.wasTiered());
+
+        log.maybeIncrementLogStartOffset(2);
+        tier.forgetRemotePast();
+        assertFalse(tier.wasTiered());
+
+        log.close();
+        assertError(Errors.KAFKA_STORAGE_ERROR, tier::forgetRemotePast);
+    }
+
+    @Test
+    void shouldCopyTheEpochsOfRecordsThatApacheKafkaHasLeftInTheTier() throws IOException {
+        // Given
+        deleteLocallyBelow(2);
+        Path copy = fixture.directory().resolve("tier-epoch-checkpoint");
+        String epochs = Files.readString(copy);
+        Files.delete(copy);
+
+        // When
+        restart(0);
+
+        // Then
+        assertEquals(epochs, Files.readString(copy));
+    }
+
+    @Test
+    void shouldExtendItsFirstEpochOverEarlierRecordsThatMoveToTheTier() {
+        // Given two records without an epoch
+        log.truncateTo(0);
+        for (int epoch : List.of(-1, -1, 2, 2)) {
+            log.appendAsLeader(LogFixture.batch(firstMs, 1, 1), epoch);
+        }
+        log.updateHighWatermark(4);
+
+        // When
+        deleteLocallyBelow(3);
+
+        // Then
+        assertEquals(3, log.localStartOffset());
+        assertEquals(List.of(new EpochEntry(2, 0)), tier.epochs());
+    }
+
+    @Test
+    void shouldSearchOnlyTheDiskWhileItHasAllRecords() {
+        assertEquals(
+                1, log.search(firstMs + 1).getNow(TimestampAndOffset.NOT_FOUND).offset());
+    }
+
+    @Test
     void shouldAskTheTierForCopiesOfATopicWhoseSettingIsOff() {
         set("remote.storage.enable", "false");
         assertFalse(tier.mayHaveCopies(), "the tier knows topics by their ids");

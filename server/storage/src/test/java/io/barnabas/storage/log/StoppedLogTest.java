@@ -161,6 +161,45 @@ class StoppedLogTest {
     }
 
     @Test
+    void shouldEndAtZeroWithoutSegments() throws IOException {
+        assertEnd(new LastBatch(0, -1), Map.of(), crash(0));
+    }
+
+    @Test
+    void shouldPassOnOnlyBatchesWithARightChecksum() throws IOException {
+        // Given a corrupt batch that recovery skips, because it was flushed
+        Map<String, byte[]> files = copy();
+        Damage.CORRUPT_RECORD.change.apply(files, name(16, LogFileNames.LOG), 0);
+        forecast(files, crash(18));
+        List<Long> offsets = new ArrayList<>();
+        // When
+        StoppedLog.of(fixture.directory())
+                .endAfterRecovery(18, false, (batch, base) -> offsets.add(batch.baseOffset()));
+        // Then
+        assertEquals(List.of(18L, 20L, 22L), offsets);
+    }
+
+    @Test
+    void shouldVerifyABatchWhoseLastRecordWasNotFlushed() throws IOException {
+        // Given
+        Map<String, byte[]> files = copy();
+        Damage.CORRUPT_RECORD.change.apply(files, name(8, LogFileNames.LOG), BATCH_BYTES);
+        // When, Then
+        assertEnd(new LastBatch(10, 4), files, crash(11));
+    }
+
+    /** Apache Kafka writes no roll marks. */
+    @Test
+    void shouldEndAtACorruptBatchWithoutRollMarks() throws IOException {
+        // Given
+        Map<String, byte[]> files = copy();
+        files.keySet().removeIf(name -> name.endsWith(LogFileNames.UNFLUSHED));
+        Damage.CORRUPT_RECORD.change.apply(files, name(8, LogFileNames.LOG), BATCH_BYTES);
+        // When, Then
+        assertEnd(new LastBatch(10, 4), files, crash(0));
+    }
+
+    @Test
     void shouldReadASwapFileInsteadOfTheSegmentsThatItReplaces() throws IOException {
         // Given a swap of the first two segments, which has deleted only one of them, and an empty active segment
         Map<String, byte[]> files = copy();
