@@ -6,6 +6,7 @@ import static io.barnabas.tools.backup.Fixtures.on;
 import static io.barnabas.tools.backup.Fixtures.segment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -79,6 +80,7 @@ class ConfirmationTest extends RestorePlanFixture {
         assertSaid("The settings after the confirmation.");
         assertSaid("t restored default 5 default segment.ms=7");
         assertSaid("newer lost default default default");
+        assertSaid("\n\nWhat they delete from each replica.");
         assertSaid("t 2 kB 2027-01-15T07:59:00Z up to ALL 2 kB\n");
         assertSaid("newer 0 B none nothing\n");
         assertSaid("applies at once");
@@ -123,6 +125,7 @@ class ConfirmationTest extends RestorePlanFixture {
         confirm(Set.of(), true, true);
         assertSaid("t: The brokers kept its records for 29 days, but retention.ms allows 5 ms.");
         assertSaid("Left out: 1 topic whose settings may be wrong.");
+        assertFalse(output.contains("with lost settings"), output);
         assertTrue(TopicHold.isIn(stored("t")));
 
         confirm(Set.of("t"), false, true);

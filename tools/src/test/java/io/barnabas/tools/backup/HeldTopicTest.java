@@ -9,6 +9,7 @@ import static io.barnabas.tools.backup.Fixtures.log;
 import static io.barnabas.tools.backup.Fixtures.on;
 import static io.barnabas.tools.backup.Fixtures.segment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.coordination.znode.ConfigZNode;
@@ -53,6 +54,23 @@ class HeldTopicTest extends RestorePlanFixture {
 
         assertLoses("up to ALL 1 kB");
         assertEquals(List.of(), doubts());
+    }
+
+    @Test
+    void shouldLoseNothingOfAnEmptyCompactedTopic() {
+        restore(COMPACT, false, segment(0, NOW));
+
+        assertEquals(List.of(), losses());
+    }
+
+    @Test
+    void shouldDropTheSummariesThatAnEarlierRestoreHasLeftInTheBackup() {
+        restore(ONE_DAY, false, segment(1_000, NOW));
+        save(UnconfirmedZNode.disksPath("deleted"), data(UnconfirmedZNode.disksPath("t")));
+
+        plan();
+
+        assertFalse(has(UnconfirmedZNode.disksPath("deleted")));
     }
 
     @Test

@@ -121,6 +121,21 @@ class TopicReconciliationTest extends RestorePlanFixture {
     }
 
     @Test
+    void shouldCountDivergedRecordsOfTheFirstEpochByTheLogThatWillLead() {
+        // Given
+        var content = new Inventory.Content(0, 0, 0, List.of(), List.of(new Line(0, 0), new Line(1, 70)));
+        Inventory.End end = new Inventory.End(100, 1, 1, -1);
+        disk(1, log("t", 0, 0, 75));
+        disk(2, new Inventory.Log("t", 0, ID.toString(), end, false, false, content, null));
+
+        // When
+        plan();
+
+        // Then
+        assertEquals(List.of("t-0: at least 5 records, which broker 1 sets aside"), plan.findings(Finding.DIVERGED));
+    }
+
+    @Test
     void shouldSayWhenEachOfTwoTopicsOfOneNameWasWritten() {
         disk(1, new Inventory.Log("t", 0, ID.toString(), END, false, false, NO_RECORDS, null));
         disk(2, log("t", 0, OTHER_ID, END));
