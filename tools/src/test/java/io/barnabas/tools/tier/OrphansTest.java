@@ -151,7 +151,9 @@ class OrphansTest extends TierFixture {
         assertKept(late[0]);
 
         store.delete(late[0]);
-        nowMs += TimeUnit.DAYS.toMillis(1) + 1;
+        nowMs += TimeUnit.DAYS.toMillis(1);
+        assertEquals(List.of(), delete(true));
+        nowMs++;
         assertEquals(List.of("0-9 DELETE_STARTED", "0-9 DELETE_FINISHED"), delete(true));
     }
 
@@ -295,5 +297,25 @@ class OrphansTest extends TierFixture {
 
         assertKept(expiring);
         assertSaid("deleted: a failed copy");
+    }
+
+    @Test
+    void shouldKeepAnUnfinishedCopyOfAnEpochThatTheLeaderDoesNotKnow() throws Exception {
+        RemoteSegment running = record(copy(0, 9, new EpochEntry(1, 0)), COPY_STARTED);
+
+        assertEquals(List.of(), delete(true));
+        assertKept(running);
+    }
+
+    @Test
+    void shouldWarnOfTheSizeOfAFormerLogThatEndsAtTheLogStart() throws Exception {
+        RemoteSegment former = finish(copy(0, 9));
+        long bytes = Files.size(logOf(former)) + Files.size(indexesOf(former));
+        cluster.epochs = List.of(new EpochEntry(2, 0));
+        cluster.logStart = 9;
+
+        run((workers, report) -> new Orphans(workers, report, true, false, nowMs));
+
+        assertSaid("Of that, " + Quantities.bytes(bytes) + " may be the last copy");
     }
 }

@@ -99,6 +99,7 @@ class RebuildTest extends TierFixture {
         run((workers, report) -> new Rebuild(workers, report, cluster, false, false, 1000));
 
         assertEquals(segments > 0, output.contains("deleted by retention"), output);
+        assertEquals(segments > 0, output.contains("To keep them, first raise retention.ms"), output);
         if (segments > 0) {
             assertTrue(output.matches("(?s).*orders \\S+ " + segments + " \\S+ k?B then deleted.*"), output);
             assertSaid("Retention then deletes about " + segments + "0 records of orders.");
@@ -286,5 +287,17 @@ class RebuildTest extends TierFixture {
 
         assertEquals(List.of(), rebuild());
         assertSaid("left out: " + reason);
+    }
+
+    @Test
+    void shouldCountOnlyTheExpiringOneOfTwoSegmentsWithOneRecordEach() throws Exception {
+        cluster.retention = new TierCluster.Retention(-1, SEGMENT_BYTES, false);
+        cluster.localStart = 2;
+        copy(0, 0);
+        copy(1, 1);
+
+        rebuild();
+
+        assertTrue(output.matches("(?s).*orders \\S+ 1 \\S+ k?B then deleted.*"), output);
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.feature.tier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,10 +14,12 @@ import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.broker.StoreTierRegistry;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.feature.tier.StoreCalls.Watch;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.StoreSettings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -146,5 +149,63 @@ class StoreClaimTest {
         generation.round(marker);
         assertTrue(generation.allowsDeletions());
         assertEquals(Set.of(2L, 3L), store.generations());
+    }
+
+    @Test
+    void shouldDoubtAStoreThatHasFallenBehindZooKeeper() throws IOException {
+        // Given
+        String marker = claim.claim(store, settings);
+        StoreGeneration generation = new StoreGeneration(store, claim);
+        generation.compare(marker);
+        assertNotEquals(Watch.IN_DOUBT, generation.period());
+
+        // When
+        claim.raise(marker, 2);
+        generation.compare(marker);
+
+        // Then
+        assertEquals(Watch.IN_DOUBT, generation.period());
+    }
+
+    @Test
+    void shouldBeginAnotherPeriodIfTheStoreLosesTheGenerationJustWritten() throws IOException {
+        // Given
+        String marker = claim.claim(store, settings);
+        StoreGeneration generation = new StoreGeneration(store, claim);
+        generation.round(marker);
+        generation.round(marker);
+        long period = generation.period();
+
+        // When
+        store.deleteGeneration(1);
+        generation.compare(marker);
+
+        // Then
+        assertEquals(StoreGeneration.State.MATCHING, generation.state());
+        assertNotEquals(period, generation.period());
+    }
+
+    @Test
+    void shouldDoubtAtOnceAStoreThatLosesItsGenerationDuringARound() throws IOException {
+        // Given a store that loses generation 1 when ZooKeeper gets generation 2
+        String marker = claim.claim(store, settings);
+        TierRegistry losing = (TierRegistry) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {TierRegistry.class}, (proxy, method, args) -> {
+                    Object result = method.invoke(registry, args);
+                    if (claim.generation(marker).orElseThrow() == 2) {
+                        store.deleteGeneration(1);
+                    }
+                    return result;
+                });
+        StoreGeneration generation = new StoreGeneration(store, new StoreClaim(losing, claim.configs(), 1, 60_000));
+        generation.round(marker);
+        generation.round(marker);
+
+        // When
+        generation.round(marker);
+
+        // Then
+        assertEquals(Watch.IN_DOUBT, generation.period());
+        assertEquals(Set.of(), store.generations());
     }
 }

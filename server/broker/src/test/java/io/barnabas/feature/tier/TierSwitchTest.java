@@ -15,19 +15,25 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.feature.tier.rules.MetadataReplay;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.RequestHandler;
+import io.barnabas.storage.tier.MetadataRecord;
+import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -376,6 +382,101 @@ class TierSwitchTest {
                 assertThrows(ApiException.class, () -> handler().handle(client, new LeaveTierRequestData()));
 
         assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED, refusal.error());
+    }
+
+    @Test
+    void shouldCheckEveryChangeOfATopic() {
+        assertTrue(broker.feature().configChecks().get(0).appliesTo(TOPIC, Set.of("retention.ms")));
+    }
+
+    @Test
+    void shouldRefuseIfAReplicaNeedsTheTierAgainAfterThePlan() {
+        pauseListener = () -> follower.setLocalStartOffset(follower.localStartOffset() + 1);
+
+        assertRefused("on broker 2 has changed meanwhile", prepare(PURGING));
+    }
+
+    @Test
+    void shouldSwitchOffIfAReplicaStartsWhereTheCopiesEnd() {
+        follower.setLocalStartOffset(4);
+
+        assertDone(prepare(PURGING));
+
+        assertStarts(4, 4);
+    }
+
+    @Test
+    void shouldRefuseWhileNoReplicaLeads() {
+        broker.elect(2, 0);
+        follower.setCopiedEndOffset(-1);
+
+        assertRefused("orders-0 has no leader", check(ON, PURGING));
+    }
+
+    @Test
+    void shouldRecordAsPurgedExactlyTheCopiesWhoseRecordsStayInTheLog() {
+        // Given
+        assertDone(prepare(PURGING));
+        assertStarts(2, 2);
+        follower.setIsEnabled(false);
+
+        // When
+        switchOff();
+        broker.rounds(3);
+
+        // Then the offsets 0 and 1 count as expired
+        List<Integer> deleters = new ArrayList<>();
+        for (var records : broker.cluster.log) {
+            var value = records.firstBatch().iterator().next().value();
+            if (MetadataRecords.decode(value) instanceof MetadataRecord.Update update
+                    && update.state() == State.DELETE_STARTED) {
+                deleters.add(update.brokerId());
+            }
+        }
+        assertEquals(List.of(1, 1, MetadataReplay.PURGED, MetadataReplay.PURGED), deleters);
+    }
+
+    @Test
+    void shouldPurgeAnUnfinishedCopyOnlyWhenItCanNoLongerBeRunning() {
+        // Given
+        broker.store.holdsCopies = true;
+        broker.append(0, 1);
+        broker.rounds(1);
+        assertDone(prepare(PURGING));
+        follower.setIsEnabled(false);
+
+        // When
+        switchOff();
+        broker.rounds(3);
+
+        // Then
+        assertRefused("still have to delete 1 remote segment.", check(PURGING, ON));
+
+        // When
+        broker.cluster.time.pass(1, TimeUnit.DAYS);
+        broker.rounds(3);
+
+        // Then
+        assertDone(check(PURGING, ON));
+    }
+
+    @Test
+    void shouldStopThePurgeWhenTheTopicNoLongerAsksForIt() {
+        // Given
+        assertDone(prepare(PURGING));
+        follower.setIsEnabled(false);
+        broker.store.deletionListener = segment -> {
+            if (segment.startOffset() == 2) {
+                broker.setTopic(Tiering.DELETE_ON_DISABLE, "false");
+            }
+        };
+
+        // When
+        switchOff();
+        broker.rounds(3);
+
+        // Then
+        assertEquals(List.of(3L), broker.store.offsets());
     }
 
     /** Leaves the offsets 2 to 4 on the disk. The broker has not yet read that the copies of 2 and 3 are deleted. */
