@@ -206,6 +206,54 @@ class ProducerRequestsTest {
         assertEquals("Ongoing bills[0]", fixture.describe("tx"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, PrepareCommit", "false, PrepareAbort"})
+    void shouldGiveTheNextEpochAtTheEndOfATransactionOfVersion2(boolean commit, String state) {
+        // Given
+        sendAsBroker(addContext(4), transaction("tx", "orders"));
+
+        // When / Then
+        assertEquals("NONE 100/1", endAndRaise(0, commit));
+        assertEquals(state + " orders[0]", fixture.describe("tx"));
+    }
+
+    @Test
+    void shouldGiveAnotherIdAtTheEndOfTheTransactionWithTheLastEpoch() {
+        // Given
+        int last = Short.MAX_VALUE - 1;
+        for (int epoch = 0; epoch < last; epoch++) {
+            init(initContext(5), "tx", 100, epoch);
+        }
+        fixture.nextProducerId = CompletableFuture.completedFuture(101L);
+
+        // When / Then
+        assertEquals("NONE 101/0", endAndRaise(last, false));
+    }
+
+    @Test
+    void shouldNotFenceALaterEpochForWhichABrokerAddsAPartition() {
+        var later = transaction("tx", "orders").setProducerEpoch((short) 1);
+
+        AddPartitionsToTxnResponseData response =
+                sendAsBroker(addContext(4), later).response();
+
+        assertEquals(
+                List.of(Errors.NOT_COORDINATOR),
+                errors(response.resultsByTransaction().get(0).topicResults()));
+    }
+
+    private String endAndRaise(int epoch, boolean commit) {
+        var request = new EndTxnRequestData()
+                .setTransactionalId("tx")
+                .setProducerId(100)
+                .setProducerEpoch((short) epoch)
+                .setCommitted(commit);
+        EndTxnResponseData response = endContext(5)
+                .handledBy(new EndTxnHandler(fixture.coordinator), request)
+                .response();
+        return Errors.forCode(response.errorCode()) + " " + response.producerId() + "/" + response.producerEpoch();
+    }
+
     private static FakeContext initContext(int version) {
         return new FakeContext(ApiKeys.INIT_PRODUCER_ID, version);
     }

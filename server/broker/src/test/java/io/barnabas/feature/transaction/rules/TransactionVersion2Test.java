@@ -337,4 +337,42 @@ class TransactionVersion2Test {
         // Then
         assertEquals(1, retries.get());
     }
+
+    @Test
+    void shouldNotTakeADelayedInitProducerIdForARetryAfterAnEmptyAbort() {
+        // Given
+        commitFirst();
+        assertEquals("100/2", world.init("a", 100, 1));
+
+        // When
+        assertEquals("100/3", world.endAndRaise("a", producer(100, 2), false));
+        world.waitMs(1);
+
+        // Then
+        assertEquals("PRODUCER_FENCED", world.init("a", 100, 1));
+    }
+
+    @Test
+    void shouldNotFenceTheFormerEpochWhileItsTransactionIsEnding() {
+        world.endAndRaise("a", FIRST, true);
+
+        assertEquals("CONCURRENT_TRANSACTIONS", world.join("a", FIRST, "t-1"));
+    }
+
+    @Test
+    void shouldEndTheWaitOfEachTransactionWhoseMarkersAreStuck() {
+        // Given
+        assertEquals("101/0", world.init("b"));
+        world.join("b", producer(101, 0), "t-0");
+        world.endAndRaise("b", producer(101, 0), true);
+        world.endAndRaise("a", FIRST, true);
+        assertTrue(waitIfBusy());
+        assertTrue(world.shard().waitIfBusy(world.nowMs, "b", retries::incrementAndGet));
+
+        // When
+        world.waitMs(TransactionShard.MAX_WAIT_MS);
+
+        // Then
+        assertEquals(2, retries.get());
+    }
 }
