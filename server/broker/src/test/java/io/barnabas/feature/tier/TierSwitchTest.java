@@ -244,6 +244,22 @@ class TierSwitchTest {
     }
 
     @Test
+    void shouldNotCountPurgedCopiesAsNewLeaderBeforeTheMetadataHasCaughtUp() {
+        // Given a broker that has not read the deletions
+        followWhileTheLeaderPurges();
+        broker.cluster.lag = 2 * broker.store.objects.size();
+        broker.setTopic(Tiering.TOPIC_SETTING, "true");
+
+        // When
+        broker.elect(1, 0);
+        broker.rounds(2);
+        broker.deleteLocally();
+
+        // Then
+        assertStarts(2, 2);
+    }
+
+    @Test
     void shouldNotTakePurgedCopiesForExpiredRecordsWhenLaterMetadataIsLost() {
         // Given offsets 2 and 3, which were purged, copied again, and deleted locally
         assertDone(prepare(PURGING));
