@@ -6,7 +6,6 @@ import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.Serializable;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -20,8 +19,6 @@ public final class Registry implements Serializable {
     private static final Set<Integer> NO_SUBJECT_OR_VERSION = Set.of(40_401, 40_402);
     /** Such as one that demands encryption. Plain JSON must not take its place. */
     private static final int UNUSABLE_SCHEMA = 422;
-
-    private static final String PROBE_TIMEOUT_MS = "2000";
 
     private final Map<String, String> settings;
     private final Duration patience;
@@ -54,11 +51,12 @@ public final class Registry implements Serializable {
         return SchemaId.of(sendRequest(() -> client().register(subject, schema)));
     }
 
-    /** The latest version of a subject, or null if it has none. Only a configured registry is waited for, and has to answer. */
+    /** The latest version of a subject, or null if it has none. Only a configured registry is retried, and has to answer. */
     public SchemaId latest(String subject) {
         try {
-            return SchemaId.of(sendRequest(() -> (isConfigured ? client() : probe()).latest(subject))
-                    .id());
+            return SchemaId.of(
+                    sendRequest(() -> (isConfigured ? client() : new SchemaRegistryClient(settings)).latest(subject))
+                            .id());
         } catch (SchemaRegistryException e) {
             if (e.errorCode() == UNUSABLE_SCHEMA || (isConfigured && !NO_SUBJECT_OR_VERSION.contains(e.errorCode()))) {
                 throw e;
@@ -83,13 +81,6 @@ public final class Registry implements Serializable {
             // There is no such subject, or the user may read only schemas by their ids.
             return null;
         }
-    }
-
-    private SchemaRegistryClient probe() {
-        Map<String, String> impatient = new HashMap<>(settings);
-        impatient.putIfAbsent("http.connect.timeout.ms", PROBE_TIMEOUT_MS);
-        impatient.putIfAbsent("http.read.timeout.ms", PROBE_TIMEOUT_MS);
-        return new SchemaRegistryClient(impatient);
     }
 
     /** Runs a request, and names the registry in its error, whose text can be a single word. */

@@ -1,11 +1,19 @@
 package io.barnabas.sql.format;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.sun.net.httpserver.HttpServer;
+import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.client.SchemaRegistryException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,5 +25,27 @@ class RegistryTest {
     void shouldNeedOnlyARegistryThatTheUserConfigured() {
         assertNull(new Registry(NOBODY, Duration.ofHours(1), false).latest("t-value"));
         assertThrows(SchemaRegistryException.class, () -> new Registry(NOBODY, Duration.ZERO, true).latest("t-value"));
+    }
+
+    @Test
+    void shouldWaitForASlowRegistryAtTheDefaultAddress() throws IOException {
+        byte[] answer = "{\"id\":7,\"version\":1,\"schema\":\"\\\"int\\\"\"}".getBytes(StandardCharsets.UTF_8);
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.setExecutor(CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS));
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        server.start();
+        try {
+            var slow = Map.of(
+                    "schema.registry.url",
+                    "http://127.0.0.1:" + server.getAddress().getPort());
+
+            assertEquals(SchemaId.of(7), new Registry(slow, Duration.ZERO, false).latest("t-value"));
+        } finally {
+            server.stop(0);
+        }
     }
 }
