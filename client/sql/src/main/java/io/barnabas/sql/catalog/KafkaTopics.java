@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** The topics of a running cluster. */
@@ -25,7 +28,8 @@ public final class KafkaTopics implements Topics {
     private static final int OLDEST = 200;
 
     private static final int NEWEST = 800;
-    private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(1);
+    private static final int NOTICE_AFTER_SECONDS = 10;
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final Map<String, Object> settings;
@@ -33,8 +37,7 @@ public final class KafkaTopics implements Topics {
 
     /** @param client settings of Kafka's clients */
     public KafkaTopics(Map<String, String> client) {
-        settings = new HashMap<>(Map.of("default.api.timeout.ms", "10000", "request.timeout.ms", "8000"));
-        settings.putAll(client);
+        settings = new HashMap<>(client);
         settings.put("client.id", "kafka-sql");
         Map<String, Object> reader = new HashMap<>(settings);
         reader.putAll(Map.of(
@@ -48,7 +51,15 @@ public final class KafkaTopics implements Topics {
 
     @Override
     public Set<String> names() {
-        return consumer.listTopics().keySet();
+        // This is a statement's first request, so a wrong address shows here. The client would be silent for a minute.
+        CompletableFuture<Void> notice = CompletableFuture.runAsync(
+                () -> System.err.println("Still waiting for the brokers at " + settings.get("bootstrap.servers")),
+                CompletableFuture.delayedExecutor(NOTICE_AFTER_SECONDS, TimeUnit.SECONDS));
+        try {
+            return consumer.listTopics().keySet();
+        } finally {
+            notice.cancel(false);
+        }
     }
 
     @Override
@@ -89,9 +100,15 @@ public final class KafkaTopics implements Topics {
     private void read(List<ConsumerRecord<byte[], byte[]>> records, Map<TopicPartition, Long> ends, int enough) {
         Collection<TopicPartition> partitions = consumer.assignment();
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
-        while (records.size() < enough
-                && System.nanoTime() < deadline
-                && partitions.stream().anyMatch(p -> consumer.position(p) < ends.get(p))) {
+        while (records.size() < enough && partitions.stream().anyMatch(p -> consumer.position(p) < ends.get(p))) {
+            if (System.nanoTime() - deadline > 0) {
+                if (records.isEmpty()) {
+                    // The topic would count as empty, and an INSERT would give it another format.
+                    throw new TimeoutException("Could not read a record of the topic "
+                            + partitions.iterator().next().topic());
+                }
+                return;
+            }
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
                 if (record.value() != null) {
                     records.add(record);

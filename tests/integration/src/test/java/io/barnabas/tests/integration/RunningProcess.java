@@ -209,10 +209,15 @@ public final class RunningProcess implements AutoCloseable {
 
     /** Sends a signal that Java has no API for, such as INT, STOP or CONT. */
     public void signal(String signal) {
+        signal(process.pid(), signal);
+    }
+
+    /** Sends a signal to a process that a script has started in the background. */
+    public static void signal(long pid, String signal) {
         // The shell's own kill, because the program of that name may be missing.
-        String command = "kill -s " + signal + " " + process.pid();
+        String command = "kill -s " + signal + " " + pid;
         if (exitCode("sh", "-c", command) != 0) {
-            throw new AssertionError(command + " failed for " + name);
+            throw new AssertionError(command + " failed");
         }
     }
 

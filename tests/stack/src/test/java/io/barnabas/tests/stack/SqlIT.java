@@ -1,5 +1,6 @@
 package io.barnabas.tests.stack;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +43,7 @@ class SqlIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final long MINUTE_MS = 60_000;
     private static final String ZONE = "Asia/Kolkata";
+    private static final String STILL_WAITING = "Still waiting for the brokers";
 
     @TempDir
     Path work;
@@ -75,10 +78,36 @@ class SqlIT {
 
             for (String example : Help.of(work, Help.SQL).get(0).examples()) {
                 // When
-                RunningProcess query = shell.succeed(example);
+                RunningProcess query = assertDoesNotThrow(() -> shell.succeed(example), stack::logs);
 
                 // Then
                 assertFalse(query.out().isEmpty(), query::transcript);
+            }
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldWaitForASlowBroker() throws IOException {
+        try (LocalStack stack = new LocalStack(work)) {
+            // Given: the broker holds each fetch for 6 s, and is paused at first
+            stack.run("start", "kafka");
+            produce(stack.bootstrap(), 0);
+            Path slow = Files.writeString(
+                    work.resolve("slow.properties"), "fetch.min.bytes=100000\nfetch.max.wait.ms=6000");
+            RunningProcess.signal(stack.pid("kafka"), "STOP");
+
+            // When
+            try (RunningProcess describe = sql(stack, "--command-config", slow.toString(), "DESCRIBE clicks")) {
+                try {
+                    describe.awaitLine(STILL_WAITING, LIMIT);
+                } finally {
+                    RunningProcess.signal(stack.pid("kafka"), "CONT");
+                }
+
+                // Then: the topic does not count as empty
+                assertEquals(0, describe.awaitExit(LIMIT), describe::transcript);
+                assertTrue(describe.out().toString().contains("page"), describe::transcript);
             }
         }
     }
@@ -147,8 +176,8 @@ class SqlIT {
                 insert.awaitLine("{\"n\":3}", LIMIT);
                 assertEquals(List.of("{\"n\":1}", "{\"n\":2}", "{\"n\":3}"), insert.out());
                 assertEquals(1, exitCode);
-                assertEquals(2, impatient.err().size(), impatient::transcript);
-                assertTrue(impatient.err().get(1).startsWith("The schema registry "), impatient::transcript);
+                assertEquals(2, errors(impatient).size(), impatient::transcript);
+                assertTrue(errors(impatient).get(1).startsWith("The schema registry "), impatient::transcript);
             }
         }
     }
@@ -248,6 +277,13 @@ class SqlIT {
             assertEquals(List.of("{\"total\":50000.50}"), succeed(stack, declare.formatted("DECIMAL(10, 2)") + sum));
             assertFails(stack, "CREATE TABLE prices AS SELECT 1 AS price", "already has records");
         }
+    }
+
+    /** The standard error of a command, without the notice that a busy machine can cause. */
+    static List<String> errors(RunningProcess sql) {
+        return sql.err().stream()
+                .filter(line -> !line.startsWith(STILL_WAITING))
+                .toList();
     }
 
     private void assertFails(LocalStack stack, String statements, String error) {

@@ -183,7 +183,7 @@ class SqlJobIT {
         refused("has no key", sql("INSERT INTO sums SELECT SUM(amount) AS owes FROM orders GROUP BY customer"));
         orderUntilCurrent(second, List.of("big"));
         second.terminate();
-        assertEquals(1, second.err().size(), second::transcript);
+        assertEquals(1, SqlIT.errors(second).size(), second::transcript);
 
         // When: a command has crashed between creating its topic and writing its folder
         create("_sql-job.crashed.1", 1);
