@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * <p>An index that does not fit its line is built again from its segment. So the file may be lost, damaged or outdated, and is never
  * flushed. Apache Kafka ignores it. Not thread-safe.
  */
-final class TxnIndexChecksums {
+public final class TxnIndexChecksums {
     private static final String NAME = "txnindex-checkpoint";
     private static final Pattern LINE = Pattern.compile("(?m)^(\\d{1,18}) (\\d{1,9}) (\\p{XDigit}{1,16})$");
 
@@ -46,14 +46,10 @@ final class TxnIndexChecksums {
             if (name.endsWith(LogFileNames.TXN_INDEX)) {
                 expected.put(LogFileNames.offset(name), Checksum.EMPTY);
             } else if (name.equals(NAME)) {
-                written = Objects.requireNonNullElse(new AtomicFile(directory.resolve(NAME)).read(), "");
+                written = read(directory);
             }
         }
-        for (Matcher line = LINE.matcher(written); line.find(); ) {
-            expected.put(
-                    Long.parseLong(line.group(1)),
-                    new Checksum(Integer.parseInt(line.group(2)), Long.parseUnsignedLong(line.group(3), 16)));
-        }
+        expected.putAll(parse(written));
         List<LogSegment> damaged = new ArrayList<>();
         for (LogSegment segment : segments.all()) {
             Checksum checksum = expected.get(segment.baseOffset());
@@ -62,6 +58,25 @@ final class TxnIndexChecksums {
             }
         }
         return damaged;
+    }
+
+    /** Returns the checksum that the index of a segment must have had. It is empty if the file has no line for the segment. */
+    public static Checksum expected(Path directory, long baseOffset) throws IOException {
+        return parse(read(directory)).getOrDefault(baseOffset, Checksum.EMPTY);
+    }
+
+    private static String read(Path directory) throws IOException {
+        return Objects.requireNonNullElse(new AtomicFile(directory.resolve(NAME)).read(), "");
+    }
+
+    private static Map<Long, Checksum> parse(String lines) {
+        Map<Long, Checksum> checksums = new HashMap<>();
+        for (Matcher line = LINE.matcher(lines); line.find(); ) {
+            checksums.put(
+                    Long.parseLong(line.group(1)),
+                    new Checksum(Integer.parseInt(line.group(2)), Long.parseUnsignedLong(line.group(3), 16)));
+        }
+        return checksums;
     }
 
     /** Writes the file if an index has changed. Without disk space, the next call tries again. */

@@ -18,6 +18,7 @@ import io.barnabas.storage.log.stopped.StoppedIndex;
 import io.barnabas.storage.log.stopped.StoppedLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the end that the tools forecast with that of a real recovery of the same files. */
@@ -42,9 +44,11 @@ class StoppedLogTest {
             "index.interval.bytes", Integer.toString(BATCH_BYTES),
             "segment.index.bytes", "120");
 
+    private static final LogLoader.Checkpoint CLEAN = new LogLoader.Checkpoint(END, 0, 0, true);
+
     /** Recovery points at the start, at the base of a segment, before and behind an index entry, and at the end. */
     private static final List<LogLoader.Checkpoint> STOPS =
-            List.of(crash(0), crash(8), crash(10), crash(14), crash(END), new LogLoader.Checkpoint(END, 0, 0, true));
+            List.of(crash(0), crash(8), crash(10), crash(14), crash(END), CLEAN);
 
     private LogFixture fixture;
 
@@ -140,6 +144,8 @@ class StoppedLogTest {
         for (var damage : List.of(
                 Map.entry(LogFileNames.TIME_INDEX, new byte[0]),
                 Map.entry(LogFileNames.TIME_INDEX, new byte[120]),
+                Map.entry(LogFileNames.TIME_INDEX, timeEntry(-1)),
+                Map.entry(LogFileNames.TIME_INDEX, timeEntry(6)),
                 Map.entry(LogFileNames.TXN_INDEX, new byte[7]))) {
             // Given
             Map<String, byte[]> files = copy();
@@ -148,6 +154,46 @@ class StoppedLogTest {
             // When, Then
             assertEnd(new LastBatch(10, 4), files, crash(14));
         }
+    }
+
+    @Test
+    void shouldVerifyFlushedBatchesIfTheTransactionIndexDoesNotFitItsChecksum() throws IOException {
+        for (LogLoader.Checkpoint stop : List.of(crash(END), CLEAN)) {
+            // Given a checksum whose index is gone
+            Map<String, byte[]> files = copy();
+            Damage.CORRUPT_RECORD.change.apply(files, name(16, LogFileNames.LOG), BATCH_BYTES);
+            files.put("txnindex-checkpoint", "16 1 abc\n".getBytes(StandardCharsets.UTF_8));
+            // When, Then
+            assertEnd(new LastBatch(18, 8), files, stop);
+        }
+    }
+
+    @Test
+    void shouldVerifyTheLastSegmentAfterACleanStopIfItsTransactionIndexIsDamaged() throws IOException {
+        // Given
+        Map<String, byte[]> files = copy();
+        Damage.CORRUPT_RECORD.change.apply(files, name(16, LogFileNames.LOG), BATCH_BYTES);
+        files.put(name(16, LogFileNames.TXN_INDEX), new byte[7]);
+        // When, Then
+        assertEnd(new LastBatch(18, 8), files, CLEAN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 3", "4, 1"})
+    void shouldVerifyFlushedBatchesOnlyFarFromAnIndexEntry(int batches, int end) throws IOException {
+        // Given a segment with large batches, of which the second is corrupt, and empty indexes
+        int size = LogFixture.batch(0, 1, 400_000).sizeInBytes();
+        ByteBuffer log = ByteBuffer.allocate(batches * size);
+        for (int offset = 0; offset < batches; offset++) {
+            log.put(LogFixture.batch(0, 1, 400_000).buffer()).putLong(offset * size, offset);
+        }
+        log.array()[2 * size - 2] ^= 1;
+        Map<String, byte[]> files = Map.of(
+                name(0, LogFileNames.LOG), log.array(),
+                name(0, LogFileNames.INDEX), new byte[0],
+                name(0, LogFileNames.TIME_INDEX), new byte[0]);
+        // When, Then
+        assertEnd(new LastBatch(end, -1), files, crash(batches));
     }
 
     @Test
@@ -280,6 +326,13 @@ class StoppedLogTest {
             throws IOException {
         assertEquals(expected, forecast(files, stop));
         assertEquals(expected, recover(stop));
+    }
+
+    private static byte[] timeEntry(int relativeOffset) {
+        return ByteBuffer.allocate(StoppedIndex.TIME_ENTRY)
+                .putLong(1)
+                .putInt(relativeOffset)
+                .array();
     }
 
     private static String name(long offset, String suffix) {

@@ -1,10 +1,12 @@
 package io.barnabas.storage.log.stopped;
 
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.storage.log.TxnIndexChecksums;
 import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.log.index.TransactionIndex;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.storage.log.segment.TrustedPart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,9 @@ import java.util.function.ObjLongConsumer;
 final class RecoveryForecast {
     /** Not -1, which is the epoch of a batch in an old format. */
     private static final int NO_BATCH = Integer.MIN_VALUE;
+
+    /** The default of {@code index.interval.bytes}. The files do not tell the topic's value. */
+    private static final int INDEX_INTERVAL_BYTES = 4096;
 
     private final Path folder;
     private final List<String> names;
@@ -107,7 +112,10 @@ final class RecoveryForecast {
      */
     private boolean readSegment(long base, long flushedEnd, long minEnd) throws IOException {
         Path index = file(base, LogFileNames.INDEX);
-        if (flushedEnd > base && Files.exists(index) && (flushedEnd == Long.MAX_VALUE || isTrusted(base, flushedEnd))) {
+        if (flushedEnd > base
+                && Files.exists(index)
+                && !hasDamagedTxnIndex(base)
+                && (flushedEnd == Long.MAX_VALUE || isTrusted(base, flushedEnd))) {
             OffsetPosition entry = StoppedIndex.floor(index, base, flushedEnd - 1);
             boolean isIntact = readBatches(base, entry, flushedEnd);
             // The index has no checksum, and may have led to no batch.
@@ -124,7 +132,7 @@ final class RecoveryForecast {
      * producer snapshot on.
      */
     private boolean isTrusted(long base, long flushedEnd) throws IOException {
-        if (hasLostTimeIndex(base, flushedEnd) || hasDamagedTxnIndex(base)) {
+        if (hasLostTimeIndex(base, flushedEnd) || hasLostOffsetIndex(base, flushedEnd)) {
             return false;
         }
         Long snapshot = LogFileNames.offsets(names, LogFileNames.SNAPSHOT).floor(flushedEnd);
@@ -150,7 +158,10 @@ final class RecoveryForecast {
             return true;
         }
         try (StoppedIndex times = new StoppedIndex(path, base, StoppedIndex.TIME_ENTRY)) {
-            if (times.entries() != 0 && times.timestamp(0) > 0) {
+            if (times.entries() != 0
+                    && times.timestamp(0) > 0
+                    && times.offset(0) >= base
+                    && times.offset(0) < flushedEnd) {
                 return false;
             }
         }
@@ -161,10 +172,26 @@ final class RecoveryForecast {
         }
     }
 
+    /** Whether more flushed bytes follow the last entry of the offset index than {@link TrustedPart} accepts. */
+    private boolean hasLostOffsetIndex(long base, long flushedEnd) throws IOException {
+        long bytes = 0;
+        int largestBatch = 0;
+        try (StoppedSegment segment = new StoppedSegment(file(base, LogFileNames.LOG))) {
+            segment.seek(StoppedIndex.floor(file(base, LogFileNames.INDEX), base, flushedEnd - 1)
+                    .position());
+            while (segment.next() && segment.header().lastOffset() < flushedEnd) {
+                bytes += segment.header().sizeInBytes();
+                largestBatch = Math.max(largestBatch, segment.header().sizeInBytes());
+            }
+        }
+        return bytes - largestBatch > INDEX_INTERVAL_BYTES + TrustedPart.SLACK;
+    }
+
     private boolean hasDamagedTxnIndex(long base) throws IOException {
         try {
-            new TransactionIndex(file(base, LogFileNames.TXN_INDEX)).sanityCheck(base);
-            return false;
+            TransactionIndex index = new TransactionIndex(file(base, LogFileNames.TXN_INDEX));
+            index.sanityCheck(base);
+            return !index.load(TxnIndexChecksums.expected(folder, base));
         } catch (CorruptIndexException e) {
             return true;
         }
