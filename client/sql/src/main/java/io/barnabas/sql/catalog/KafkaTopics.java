@@ -42,6 +42,8 @@ public final class KafkaTopics implements Topics {
         Map<String, Object> reader = new HashMap<>(settings);
         reader.putAll(Map.of(
                 "allow.auto.create.topics", "false",
+                // Retention may pass the offset at which a sample starts.
+                "auto.offset.reset", "earliest",
                 "enable.auto.commit", "false",
                 "max.partition.fetch.bytes", "262144",
                 "max.poll.records", String.valueOf(NEWEST)));
