@@ -64,7 +64,7 @@ public final class SqlMain extends BaseCommand {
             }
             if (options.timeLimitSeconds < Long.MAX_VALUE) {
                 CompletableFuture.delayedExecutor(options.timeLimitSeconds, TimeUnit.SECONDS)
-                        .execute(() -> System.exit(SUCCESS));
+                        .execute(() -> System.exit(onTimeLimit(runner)));
             }
             for (String text : texts) {
                 for (String statement : Statements.split(text)) {
@@ -74,6 +74,15 @@ public final class SqlMain extends BaseCommand {
             runner.awaitInserts();
             return SUCCESS;
         }
+    }
+
+    /** A script must not take brokers that never answered for a result without rows. */
+    private int onTimeLimit(StatementRunner runner) {
+        if (!runner.isStarting()) {
+            return SUCCESS;
+        }
+        err.println("The time limit has passed before the statement could start.");
+        return FAILURE;
     }
 
     private NamedJob job() throws IOException {

@@ -106,6 +106,11 @@ final class StatementRunner {
         starter = thread;
     }
 
+    /** Whether a statement is still being planned, or waits for the brokers or the registry. */
+    synchronized boolean isStarting() {
+        return starter != null;
+    }
+
     private void insert(JobClient job) {
         if (namedJob != null) {
             jobInserts.add(job);

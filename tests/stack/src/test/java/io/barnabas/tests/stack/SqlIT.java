@@ -113,6 +113,16 @@ class SqlIT {
     }
 
     @Test
+    @Tag("thorough")
+    void shouldFailAtTheTimeLimitIfNoBrokerHasAnswered() {
+        try (LocalStack stopped = new LocalStack(work);
+                RunningProcess query = sql(stopped, "--time-limit", "5", "SHOW TABLES")) {
+            assertEquals(1, query.awaitExit(LIMIT), query::transcript);
+            assertEquals(List.of("The time limit has passed before the statement could start."), errors(query));
+        }
+    }
+
+    @Test
     void shouldCountTheRecordsOfWindowsThatAreStillOpen() {
         // Given: a topic that has data in one of its partitions only
         try (LocalStack stack = new LocalStack(work)) {
