@@ -2,6 +2,7 @@ package io.barnabas.tests.groups;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +56,28 @@ public final class JavaShareConsumer {
         do {
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         } while (isHolder && !records.isEmpty());
-        if (records.isEmpty()) {
-            return;
+        withoutRepeats(records).forEach(part -> acknowledge(consumer, part));
+    }
+
+    /**
+     * Splits a poll into parts that have each offset only once, and need a commit each. An old and a new leader can both deliver a record.
+     * kafka-clients 4.4.0 applies both acknowledgements to the first copy unless it is committed, and then refuses the next poll.
+     */
+    static List<List<ConsumerRecord<String, String>>> withoutRepeats(Iterable<ConsumerRecord<String, String>> records) {
+        List<List<ConsumerRecord<String, String>>> parts = new ArrayList<>();
+        Map<String, Integer> copies = new HashMap<>();
+        for (ConsumerRecord<String, String> record : records) {
+            int copy = copies.merge(record.partition() + " " + record.offset(), 1, Integer::sum);
+            if (copy > parts.size()) {
+                parts.add(new ArrayList<>());
+            }
+            parts.get(copy - 1).add(record);
         }
+        return parts;
+    }
+
+    private void acknowledge(
+            KafkaShareConsumer<String, String> consumer, List<ConsumerRecord<String, String>> records) {
         records.forEach(record -> consumer.acknowledge(record, decide(record)));
         Map<Integer, Optional<KafkaException>> errors = new HashMap<>();
         consumer.commitSync().forEach((each, error) -> errors.put(each.partition(), error));

@@ -66,20 +66,24 @@ final class SteadyShareGroup implements AutoCloseable {
                 "metadata.max.age.ms", "5000");
         try (KafkaShareConsumer<String, String> consumer = JavaShareConsumer.open(bootstrap, group, topic, settings)) {
             while (!stopping) {
-                for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
-                    consumer.acknowledge(record, AcknowledgeType.ACCEPT);
-                    synchronized (this) {
-                        accepted[record.partition()].set(Math.toIntExact(record.offset()));
-                    }
-                }
-                // A record whose acknowledgement fails is delivered again.
-                consumer.commitSync();
+                JavaShareConsumer.withoutRepeats(consumer.poll(POLL)).forEach(part -> accept(consumer, part));
                 // Each acknowledgement is a replicated write. Larger ones leave more CPU time to the brokers.
                 LockSupport.parkNanos(POLL.toNanos());
             }
         } catch (RuntimeException | Error e) {
             errors.add(e);
         }
+    }
+
+    private void accept(KafkaShareConsumer<String, String> consumer, List<ConsumerRecord<String, String>> records) {
+        for (ConsumerRecord<String, String> record : records) {
+            consumer.acknowledge(record, AcknowledgeType.ACCEPT);
+            synchronized (this) {
+                accepted[record.partition()].set(Math.toIntExact(record.offset()));
+            }
+        }
+        // A record whose acknowledgement fails is delivered again.
+        consumer.commitSync();
     }
 
     /** The offset after the highest one that a member has accepted. */
