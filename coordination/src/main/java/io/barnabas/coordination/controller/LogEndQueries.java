@@ -57,19 +57,19 @@ final class LogEndQueries {
     void compareCandidates(Set<TopicPartition> partitions) {
         waiting.addAll(partitions);
         if (!querying) {
-            queryCandidates();
+            queryCandidates(new LateReports());
         }
     }
 
-    private void queryCandidates() {
+    private void queryCandidates(LateReports lateReports) {
         Map<TopicPartition, List<Integer>> replicas = term.kafka().logsToCompare(waiting, false);
         waiting.retainAll(replicas.keySet());
         deadlines.keySet().retainAll(waiting);
         querying = !waiting.isEmpty();
         if (querying) {
-            query(replicas, reports -> {
+            query(replicas, lateReports, reports -> {
                 term.submit(new ControllerEvent.LogsReported(reports, overdue(reports)));
-                term.executeLater(this::queryCandidates, BACKOFF_MS);
+                term.executeLater(() -> queryCandidates(lateReports), BACKOFF_MS);
             });
         }
     }
@@ -102,23 +102,24 @@ final class LogEndQueries {
         uncleanQueries.removeIf(CompletableFuture::isDone);
         uncleanQueries.add(result);
         term.executeLater(() -> late.complete(null), UNCLEAN_PATIENCE_MS);
-        queryOnline(partitions, late, result);
+        queryOnline(partitions, new LateReports(), late, result);
         return result;
     }
 
     private void queryOnline(
             Collection<TopicPartition> partitions,
+            LateReports lateReports,
             CompletableFuture<Void> late,
             CompletableFuture<Map<TopicPartition, List<ReportedLog>>> result) {
         Map<TopicPartition, List<Integer>> replicas = term.kafka().logsToCompare(partitions, true);
-        query(replicas, reports -> {
+        query(replicas, lateReports, reports -> {
             int expected = replicas.values().stream().mapToInt(List::size).sum();
             if (reports.values().stream().mapToInt(List::size).sum() >= expected) {
                 result.complete(reports);
             } else if (late.isDone()) {
                 result.complete(withSilentReplicas(replicas.keySet(), reports));
             } else {
-                term.executeLater(() -> queryOnline(replicas.keySet(), late, result), BACKOFF_MS);
+                term.executeLater(() -> queryOnline(replicas.keySet(), lateReports, late, result), BACKOFF_MS);
             }
         });
     }
@@ -155,7 +156,9 @@ final class LogEndQueries {
 
     /** Sends one request to each broker, and continues once: when all have answered, or after {@link #ROUND_MS}. */
     private void query(
-            Map<TopicPartition, List<Integer>> replicas, Consumer<Map<TopicPartition, List<ReportedLog>>> then) {
+            Map<TopicPartition, List<Integer>> replicas,
+            LateReports lateReports,
+            Consumer<Map<TopicPartition, List<ReportedLog>>> then) {
         if (replicas.isEmpty()) {
             then.accept(Map.of());
             return;
@@ -165,43 +168,59 @@ final class LogEndQueries {
                 leaderEpochs.computeIfAbsent(broker, id -> new TreeMap<>()).put(partition, leaderEpoch(partition))));
         Map<TopicPartition, List<ReportedLog>> reports = new HashMap<>();
         Set<Integer> silent = new HashSet<>(leaderEpochs.keySet());
+        Map<Integer, Long> brokerEpochs = new HashMap<>();
         leaderEpochs.forEach((broker, asked) -> {
             long epoch = brokerEpoch(broker);
+            brokerEpochs.put(broker, epoch);
             channel.send(
                     broker,
                     LogEnd.query(asked),
                     VERSION,
                     response -> term.execute(() -> {
-                        if (silent.remove(broker)) {
-                            collect(broker, epoch, asked, (OffsetForLeaderEpochResponseData) response, reports);
-                            if (silent.isEmpty()) {
-                                then.accept(reports);
-                            }
+                        var logs = logsOf(broker, epoch, asked, (OffsetForLeaderEpochResponseData) response);
+                        if (!silent.remove(broker)) {
+                            lateReports.put(broker, logs);
+                            return;
+                        }
+                        lateReports.remove(broker);
+                        add(logs, reports);
+                        if (silent.isEmpty()) {
+                            then.accept(reports);
                         }
                     }));
         });
         term.executeLater(
                 () -> {
                     if (!silent.isEmpty()) {
-                        silent.clear();
+                        leaderEpochs.forEach((broker, asked) -> {
+                            if (silent.remove(broker)) {
+                                long epoch = requireNonNull(brokerEpochs.get(broker));
+                                add(lateReports.useInRound(broker, epoch, asked), reports);
+                            }
+                        });
                         then.accept(reports);
                     }
                 },
                 ROUND_MS);
     }
 
-    private static void collect(
+    private static Map<TopicPartition, ReportedLog> logsOf(
             int broker,
             long brokerEpoch,
             Map<TopicPartition, Integer> leaderEpochs,
-            OffsetForLeaderEpochResponseData response,
-            Map<TopicPartition, List<ReportedLog>> reports) {
+            OffsetForLeaderEpochResponseData response) {
+        Map<TopicPartition, ReportedLog> logs = new HashMap<>();
         LogEnd.fromResponse(broker, response).forEach((partition, end) -> {
             Integer leaderEpoch = leaderEpochs.get(partition);
             if (leaderEpoch != null) {
-                reports.computeIfAbsent(partition, key -> new ArrayList<>())
-                        .add(new ReportedLog(end, brokerEpoch, leaderEpoch));
+                logs.put(partition, new ReportedLog(end, brokerEpoch, leaderEpoch));
             }
         });
+        return logs;
+    }
+
+    private static void add(Map<TopicPartition, ReportedLog> logs, Map<TopicPartition, List<ReportedLog>> reports) {
+        logs.forEach((partition, log) ->
+                reports.computeIfAbsent(partition, key -> new ArrayList<>()).add(log));
     }
 }

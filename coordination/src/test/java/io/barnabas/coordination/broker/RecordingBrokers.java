@@ -46,10 +46,14 @@ final class RecordingBrokers implements BrokerChannel {
     /** What each broker says about its logs. One without an entry does not answer. */
     final Map<Integer, LogEnd> logEnds = new ConcurrentHashMap<>();
 
+    /** The brokers that answer a query for log ends only after its time-out, when they get the next one. */
+    final Set<Integer> slow = ConcurrentHashMap.newKeySet();
+
     /** Thrown by the next request, if it is set. */
     final AtomicReference<Error> nextError = new AtomicReference<>();
 
     private final Map<Integer, Integer> controllerEpochs = new ConcurrentHashMap<>();
+    private final Map<Integer, Runnable> heldResponses = new ConcurrentHashMap<>();
     private final List<ApiMessage> sent = new ArrayList<>();
 
     synchronized List<ApiMessage> sent() {
@@ -79,7 +83,12 @@ final class RecordingBrokers implements BrokerChannel {
             throw error;
         }
         if (request instanceof OffsetForLeaderEpochRequestData query) {
-            Optional.ofNullable(logEnds.get(brokerId)).ifPresent(end -> onResponse.accept(responseTo(end, query)));
+            LogEnd end = logEnds.get(brokerId);
+            if (end != null) {
+                Runnable response = () -> onResponse.accept(responseTo(end, query));
+                Runnable due = slow.contains(brokerId) ? heldResponses.put(brokerId, response) : response;
+                Optional.ofNullable(due).ifPresent(Runnable::run);
+            }
             return;
         }
         synchronized (this) {

@@ -39,6 +39,22 @@ abstract class UncleanStartsContract extends ControllerFixture {
     }
 
     @Test
+    void shouldElectTheLongestLogAlthoughEveryResponseIsLate() {
+        // Given
+        MetadataStore store = withEligibleReplica();
+        brokers.logEnds.putAll(Map.of(0, new LogEnd(0, 0, 400), 1, new LogEnd(1, 0, 1_000)));
+        brokers.slow.addAll(List.of(0, 1));
+        joinUnclean(0);
+        joinUnclean(1);
+
+        // When
+        startController(2);
+
+        // Then
+        awaitState(store, 1, "[1]");
+    }
+
+    @Test
     void shouldElectAfterAPowerCutAlthoughABrokerNeverReturnsAndIsStillRegistered() {
         // Given: t-0 is in sync on 0, 1 and 2, which are all registered, and nothing listens at their addresses
         minIsr = 2;
