@@ -9,6 +9,7 @@ import io.barnabas.common.Await;
 import io.barnabas.controller.PartitionAndReplica;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.Controller;
+import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.EligibleReplicasZNode;
@@ -89,6 +90,33 @@ abstract class LeaderElectionsContract extends ControllerFixture {
 
         // When
         var errors = Await.value(next.electLeaders(Set.of(T0), true));
+
+        // Then
+        assertNull(errors.get(T0));
+        awaitState(store, 1, "[1]");
+    }
+
+    @Test
+    void shouldCountALateResponseInAnUncleanElection() {
+        // Given: the last ISR member, 2, is gone
+        MetadataStore store = connect();
+        List.of(0, 1, 2, 3).forEach(this::join);
+        Controller controller = startController(3);
+        NewTopic topic = new NewTopic("t", -1, (short) -1, Map.of(0, List.of(2, 0, 1)), Map.of());
+        Await.value(
+                clusters.get(3).topicAdmin().createTopics(List.of(topic), false).get("t"));
+        Await.until("t is known", () -> brokers.knows(2, "t", 1));
+        List.of(0, 1).forEach(id -> clusters.get(id).close());
+        awaitState(store, 2, "[2]");
+        clusters.get(2).close();
+        awaitState(store, -1, "[2]");
+        List.of(0, 1).forEach(this::join);
+        Await.until("0 and 1 are back", () -> brokers.reachable.keySet().equals(Set.of(0, 1, 3)));
+        brokers.logEnds.putAll(Map.of(0, new LogEnd(0, 0, 400), 1, new LogEnd(1, 0, 1_000)));
+        brokers.slow.add(1);
+
+        // When
+        var errors = Await.value(controller.electLeaders(Set.of(T0), true));
 
         // Then
         assertNull(errors.get(T0));
