@@ -40,6 +40,9 @@
     <!-- The default time limits of one test. TimeLimits, in the protocol's test jar, covers the cases that JUnit leaves out. -->
     <tests.unit.minutes>5</tests.unit.minutes>
     <tests.integration.minutes>15</tests.integration.minutes>
+    <!-- Tests provoke errors, and the code logs them. .mvn/output.bsh prints the output of the tests that have failed. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
     <!-- JUnit tags. "thorough" and each profile of tests/pom.xml run only the tests with their own tag. -->
     <tests.only />
     <tests.optional>soak,rolls,comparison,plugins,vault,containers,kubernetes</tests.optional>
@@ -677,6 +680,16 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <id>output</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source>source(new File(project.getBasedir(), ".mvn/output.bsh").getPath());</source>
+            </configuration>
+          </execution>
           <execution>
             <!-- barnabas-schema-registry is the Java module io.barnabas.schema.registry. -->
             <id>module-name</id>

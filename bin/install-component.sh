@@ -115,7 +115,9 @@ show_progress() {
 rm -rf "$root/components/.$name."[0-9]* # left by a killed installation
 say "Installing $name in $libs (once)"
 mkdir "$new" || die "$root/components cannot be written."
-MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS-}" mvn -B -Dstyle.color=never -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
+# In a checkout, .mvn/jvm.config hides the downloads.
+MAVEN_OPTS="-XX:TieredStopAtLevel=1 -Dorg.slf4j.simpleLogger.log.org.apache.maven.cli.transfer=info ${MAVEN_OPTS-}" \
+  mvn -B -Dstyle.color=never -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
   -DincludeScope=runtime "-DoutputDirectory=$new" < /dev/null 2>&1 | show_progress > "$new.log"
 if [ "${PIPESTATUS[0]}" -ne 0 ]; then
   show_errors

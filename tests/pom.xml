@@ -64,6 +64,7 @@
       <id>soak</id>
       <properties>
         <tests.only>soak</tests.only>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <!-- A week, because soak.minutes has no limit. -->
         <tests.integration.minutes>10080</tests.integration.minutes>
         <tests.server.options>-XX:TieredStopAtLevel=4</tests.server.options>
@@ -78,6 +79,7 @@
       <id>comparison</id>
       <properties>
         <tests.only>comparison</tests.only>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <tests.integration.minutes>60</tests.integration.minutes>
         <tests.without>plugins</tests.without>
       </properties>

@@ -89,6 +89,9 @@
   <profiles>
     <profile>
       <id>fuzz</id>
+      <properties>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
       <build>
         <plugins>
           <plugin>

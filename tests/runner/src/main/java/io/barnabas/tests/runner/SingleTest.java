@@ -107,6 +107,7 @@ public final class SingleTest {
                 "-P!checks",
                 "-Dmaven.compiler.useIncrementalCompilation=false",
                 "-Dmaven.test.failure.ignore=false",
+                "-Dmaven.test.redirectTestOutputToFile=false",
                 "-Dsurefire.failIfNoSpecifiedTests=false",
                 "-Dfailsafe.failIfNoSpecifiedTests=false",
                 "-Dclass-lists.tools=common"));
