@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,14 +29,18 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.DescribeAclsRequest;
+import org.apache.kafka.common.requests.DescribeAclsResponse;
 
 /** Wraps Apache's admin client to manage topics and to query leaders, in-sync replicas and the controller. */
 public final class ClusterAdmin implements AutoCloseable {
@@ -104,17 +109,26 @@ public final class ClusterAdmin implements AutoCloseable {
                 throw e;
             }
         }
-        awaitInSync(topic.name(), replicas);
-        awaitServed(topic.name());
+        awaitCreated(topic.name(), replicas);
+    }
+
+    /** Waits until a new topic is in sync, served, and known to every broker. */
+    void awaitCreated(String topic, int replicas) {
+        awaitInSync(topic, replicas);
+        awaitServed(topic);
         if (isPlaintext) {
             Await.until(
-                    "every broker knows " + topic.name(),
+                    "every broker knows " + topic,
                     LIMIT,
-                    () -> queryEachBroker(topic.name())
-                            .allMatch(
-                                    answer -> answer.topics().find(topic.name()).errorCode() == 0),
+                    () -> queryEachBroker(topic)
+                            .allMatch(answer -> answer.topics().find(topic).errorCode() == 0),
                     cluster::state);
         }
+    }
+
+    long offset(TopicPartition partition, OffsetSpec spec) {
+        return get(admin.listOffsets(Map.of(partition, spec)).partitionResult(partition))
+                .offset();
     }
 
     public Map<Integer, TopicPartitionInfo> describe(String topic) {
@@ -200,6 +214,22 @@ public final class ClusterAdmin implements AutoCloseable {
                 cluster::state);
     }
 
+    /** Waits until a change of the ACLs has reached every live broker. They read it from ZooKeeper, each at its own time. */
+    void awaitSameAcls() {
+        ApiMessage request =
+                new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build().data();
+        Await.until(
+                "all brokers have the same ACLs",
+                LIMIT,
+                () -> queryEachBroker(request, 1)
+                                .map(answer -> Set.copyOf(DescribeAclsResponse.aclBindings(
+                                        ((DescribeAclsResponseData) answer).resources())))
+                                .distinct()
+                                .count()
+                        == 1,
+                cluster::state);
+    }
+
     /**
      * Returns the metadata of each live broker; needs a plaintext listener. The admin client asks any broker, but the controller's
      * updates do not reach all at once. If a late one names a dead leader, that client waits for it until the call times out.
@@ -256,6 +286,11 @@ public final class ClusterAdmin implements AutoCloseable {
                 : new FeatureUpdate((short) 0, UpgradeType.SAFE_DOWNGRADE);
         get(admin.updateFeatures(Map.of(feature, update), new UpdateFeaturesOptions())
                 .all());
+        awaitFeature(feature, level -> on == (level == 2));
+    }
+
+    /** Waits until every live broker tells clients a matching level of the feature, which is 0 if it is off. */
+    void awaitFeature(String feature, IntPredicate expected) {
         var request = new ApiVersionsRequestData().setClientSoftwareName("test").setClientSoftwareVersion("1");
         Await.until(
                 "every broker knows the level of " + feature,
@@ -264,7 +299,7 @@ public final class ClusterAdmin implements AutoCloseable {
                         .map(answer -> ((ApiVersionsResponseData) answer)
                                 .finalizedFeatures()
                                 .find(feature))
-                        .allMatch(level -> on == (level != null && level.maxVersionLevel() == 2)),
+                        .allMatch(level -> expected.test(level == null ? 0 : level.maxVersionLevel())),
                 cluster::state);
     }
 

@@ -100,27 +100,6 @@ class ConsoleGroupIT {
     }
 
     @Test
-    void shouldGoOnWhereTheGroupStopped() {
-        produce("resume", 0, "1", "2", "3", "4", "5");
-        assertEquals(
-                List.of("1", "2"),
-                ran("--topic", "resume", "--group", "r", "--from-beginning", "--max-messages", "2")
-                        .out());
-        assertEquals(
-                List.of("3", "4", "5"),
-                ran("--topic", "resume", "--group", "r", "--from-beginning", "--max-messages", "3")
-                        .out());
-        assertEquals(
-                List.of(),
-                ran("--topic", "resume", "--group", "r", "--from-beginning", "--timeout-ms", "2000")
-                        .out());
-        assertEquals(
-                List.of("1", "2"),
-                ran("--topic", "resume", "--from-beginning", "--max-messages", "2")
-                        .out());
-    }
-
-    @Test
     void shouldCommitWhatWasShownWhenInterrupted() {
         for (String signal : List.of("INT", "TERM")) {
             String topic = "interrupted-" + signal;

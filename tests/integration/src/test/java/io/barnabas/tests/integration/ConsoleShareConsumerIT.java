@@ -119,20 +119,6 @@ class ConsoleShareConsumerIT {
     }
 
     @Test
-    void shouldReleaseAndReject() {
-        create("outcomes");
-        send("outcomes", 0, "a", "b", "four");
-
-        assertEquals(List.of("Delivery:1,a"), printed("outcomes", "--max-messages 1 --release"));
-        assertEquals(List.of("Delivery:2,a"), printed("outcomes", "--max-messages 1 --reject"));
-        printed(
-                "outcomes",
-                "--max-messages 1 --reject-message-on-error --value-deserializer"
-                        + " org.apache.kafka.common.serialization.IntegerDeserializer");
-        assertEquals(List.of("Delivery:1,four"), printed("outcomes", "--max-messages 1"));
-    }
-
-    @Test
     void shouldNotAcceptWhatItCouldNotPrint() {
         create("unprinted");
         send("unprinted", 0, "a");

@@ -416,29 +416,6 @@ class ErasureIT {
 
     @Test
     @Tag("thorough")
-    void shouldOnlyCountWithoutExecuteAndWriteATombstoneOnRequest() {
-        // Given
-        String person = "person-erin";
-        cluster.create("table", ON_BOTH, Map.of());
-        records.write("table", "zstd", 70, withOthers(person));
-
-        // When, then
-        expect(0, erase("--topic table --key " + person), "Found 10 records");
-        records.assertServed("table");
-
-        // When
-        expect(0, erase("--topic table --key " + person + " --execute --tombstone"), "Wrote 1 tombstone.");
-
-        // Then
-        records.forget("table", entry -> entry.key().equals(person));
-        List<Entry> expected = new ArrayList<>(records.expected("table"));
-        expected.add(new Entry(0, 70, person, null));
-        assertEquals(expected, records.read("table"));
-        Marks.assertNowhere(cluster.brokers, " of " + person);
-    }
-
-    @Test
-    @Tag("thorough")
     void shouldRefuseAnInternalTopic() {
         // Given
         cluster.create("read", ON_BOTH, Map.of());
@@ -469,7 +446,7 @@ class ErasureIT {
     }
 
     /** Gives every seventh record to the person. All other keys are unique, so compaction keeps their records. */
-    private static IntFunction<String> withOthers(String person) {
+    static IntFunction<String> withOthers(String person) {
         return n -> n % 7 == 0 ? person : other(n);
     }
 

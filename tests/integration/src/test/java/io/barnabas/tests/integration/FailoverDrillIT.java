@@ -20,12 +20,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the scenario of scripts/drill-failover. Also checks that a live broker is never removed from the cluster. */
+@Tag("thorough")
 class FailoverDrillIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** A session expires at least 40 s after a kill, because its client pings every 20 s. An earlier failover has another cause. */
-    private static final Duration NOTICED = Duration.ofSeconds(35);
+    static final Duration NOTICED = Duration.ofSeconds(35);
 
-    private static final String SESSION = "zookeeper.session.timeout.ms=60000";
+    static final String SESSION = "zookeeper.session.timeout.ms=60000";
     private static final Pattern DESCRIBED =
             Pattern.compile("\tTopic: (\\S+)\tPartition: 0\tLeader: (\\S+)\tReplicas: (\\S+)\tIsr: (\\S*).*");
 
@@ -59,7 +60,6 @@ class FailoverDrillIT {
     }
 
     @Test
-    @Tag("thorough")
     void shouldBearOneFailureWithTwoCopiesAndGoOnAfterTwo() {
         // Given
         produceTo("topic1", List.of(1, 3));
@@ -98,23 +98,6 @@ class FailoverDrillIT {
     }
 
     @Test
-    void shouldGoOnAtOnceWhenTheControllerIsKilledWhoLeadsAsWell() {
-        // Given
-        int controller = admin.controller();
-        produceTo("led", List.of(controller, controller % 3 + 1, (controller + 1) % 3 + 1));
-
-        // When
-        cluster.broker(controller).kill();
-
-        // Then
-        assertGoesOn("led");
-        cluster.broker(controller).start(Product.BARNABAS);
-        admin.awaitInSync("led", 3);
-        assertNothingLost();
-    }
-
-    @Test
-    @Tag("thorough")
     void shouldNotThrowOutABrokerThatIsPaused() {
         // Given
         produceTo("paused", List.of(2, 1, 3));
@@ -134,7 +117,6 @@ class FailoverDrillIT {
     }
 
     @Test
-    @Tag("thorough")
     void shouldComeBackWhenItsRegistrationIsDeletedWhileItLives() {
         // Given
         produceTo("fenced", List.of(2, 1, 3));

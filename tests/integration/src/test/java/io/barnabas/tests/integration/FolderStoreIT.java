@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tiered storage with the built-in store and a folder. */
+@Tag("thorough")
 class FolderStoreIT {
     private static final String TOPIC = "history";
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
@@ -47,26 +48,6 @@ class FolderStoreIT {
     }
 
     @Test
-    void shouldTierATopicWithOneSetting() throws Exception {
-        try (TieredCluster cluster = TieredCluster.withStore(work, 1, url(mount))) {
-            // Given
-            logs.of(cluster.brokers).start(Product.BARNABAS);
-
-            // When
-            fill(cluster);
-
-            // Then
-            Events.assertHolds(cluster.brokers.bootstrap(), TOPIC, EVENTS);
-            cluster.admin.delete(List.of(TOPIC));
-            cluster.await(
-                    "only the marker is left",
-                    () -> TieredCluster.filesIn(mount).count() == 1);
-            cluster.brokers.assertNoErrorsOfOurs();
-        }
-    }
-
-    @Test
-    @Tag("thorough")
     void shouldNoticeAMissingMountAndAnotherStore() throws Exception {
         try (TieredCluster cluster = TieredCluster.withStore(work, 1, url(mount))) {
             ClusterBroker broker =
@@ -109,7 +90,6 @@ class FolderStoreIT {
     }
 
     @Test
-    @Tag("thorough")
     void shouldTierNoTopicWhileABrokerLacksTheStore() throws Exception {
         try (TieredCluster cluster = TieredCluster.withStore(work, 2)) {
             ClusterBroker second = logs.of(cluster.brokers).broker(2);

@@ -23,7 +23,7 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * The cluster of the tests of encryption and erasure. Brokers 1 and 2 are ours, with one key file and two log directories each. Broker 3
- * is for Apache Kafka. Deleted files stay for the default minute, so a search finds those that a broker has not removed at once.
+ * may be Apache's. Deleted files stay for the default minute, so a search finds those that a broker has not removed at once.
  */
 final class KeyedCluster implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(60);
@@ -39,15 +39,12 @@ final class KeyedCluster implements AutoCloseable {
     private final Path work;
 
     /** Starts only ZooKeeper. */
-    KeyedCluster(Path work) {
+    KeyedCluster(Path work, String... further) {
         this.work = work;
         keyFile = work.resolve("master.key");
         createKeyFile(keyFile);
         zooKeeper = ZooKeeperEnsemble.started(work, 1);
-        brokers = new BrokerCluster(
-                work,
-                zooKeeper,
-                3,
+        List<String> settings = new ArrayList<>(List.of(
                 "barnabas.encryption.key.file=" + keyFile,
                 "zookeeper.session.timeout.ms=6000",
                 "min.insync.replicas=1",
@@ -62,7 +59,9 @@ final class KeyedCluster implements AutoCloseable {
                 // The search reads the preallocated indexes too.
                 "log.index.size.max.bytes=4096",
                 "log.cleaner.backoff.ms=200",
-                "log.cleaner.min.cleanable.ratio=0.01");
+                "log.cleaner.min.cleanable.ratio=0.01"));
+        settings.addAll(List.of(further));
+        brokers = new BrokerCluster(work, zooKeeper, 3, settings.toArray(String[]::new));
         admin = new ClusterAdmin(brokers);
         records = new KeyedRecords(brokers);
     }

@@ -2,15 +2,21 @@ package io.barnabas.tests.integration;
 
 import io.barnabas.common.security.tls.TestCertificates;
 import io.barnabas.common.security.tls.TestCertificates.Format;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** Certificates, users and settings of a secured cluster. The password of each user is {@code NAME-secret}. */
 public final class TestSecurity {
@@ -110,5 +116,25 @@ public final class TestSecurity {
                 throw new AssertionError("The user was not created:\n" + tool.transcript());
             }
         }
+    }
+
+    /** TLS with the key store and the trust store that these settings of a client name. */
+    static SSLContext sslContext(Map<String, String> client) throws Exception {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(load(client.get("ssl.truststore.location")));
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(load(client.get("ssl.keystore.location")), TestCertificates.PASSWORD.toCharArray());
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
+    /** Returns an empty key store if there is no file. */
+    private static KeyStore load(String path) throws Exception {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        try (InputStream file = path == null ? null : new FileInputStream(path)) {
+            store.load(file, TestCertificates.PASSWORD.toCharArray());
+        }
+        return store;
     }
 }

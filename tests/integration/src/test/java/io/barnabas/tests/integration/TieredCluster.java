@@ -21,6 +21,13 @@ final class TieredCluster implements AutoCloseable {
 
     /** A setting of the store. Its errors contain it. */
     static final String PASSWORD = "swordfish";
+    /** A tiered topic with small segments that leave the brokers soon. */
+    static final Map<String, String> TOPIC_SETTINGS = Map.of(
+            "remote.storage.enable", "true",
+            "segment.bytes", "20000",
+            "retention.ms", "-1",
+            "local.retention.bytes", "1",
+            "file.delete.delay.ms", "0");
 
     final BrokerCluster brokers;
     final ClusterAdmin admin;
@@ -66,22 +73,14 @@ final class TieredCluster implements AutoCloseable {
         admin = new ClusterAdmin(brokers);
     }
 
-    /** Creates a tiered topic with small segments that leave the brokers soon. */
     void create(String topic, Map<Integer, List<Integer>> replicas) {
-        Map<String, String> settings = Map.of(
-                "remote.storage.enable", "true",
-                "segment.bytes", "20000",
-                "retention.ms", "-1",
-                "local.retention.bytes", "1",
-                "file.delete.delay.ms", "0");
         admin.create(
-                new NewTopic(topic, replicas).configs(settings), replicas.get(0).size());
+                new NewTopic(topic, replicas).configs(TOPIC_SETTINGS),
+                replicas.get(0).size());
     }
 
     long offset(TopicPartition partition, OffsetSpec spec) {
-        return ClusterAdmin.get(
-                        admin.admin().listOffsets(Map.of(partition, spec)).partitionResult(partition))
-                .offset();
+        return admin.offset(partition, spec);
     }
 
     /** Waits until the leader has the records below an offset only in the store. */

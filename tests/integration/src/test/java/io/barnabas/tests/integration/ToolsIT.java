@@ -37,40 +37,10 @@ class ToolsIT {
         cluster.close();
     }
 
-    private static void assertSays(RunningProcess tool, int exit, List<String> out) {
+    static void assertSays(RunningProcess tool, int exit, List<String> out) {
         assertEquals(exit, tool.awaitExit(LIMIT), tool.transcript());
         assertEquals(out, tool.out(), tool.transcript());
         assertFalse(tool.said("\tat "), () -> "a stack trace\n" + tool.transcript());
-    }
-
-    @Test
-    void shouldCreateProduceAndConsume() {
-        assertSays(cluster.tool("kafka-topics.sh", "--create", "--topic", "first"), 0, List.of("Created topic first."));
-        assertSays(
-                cluster.toolWithInput(
-                        "a:one\nb:two\nc:three\n",
-                        "kafka-console-producer.sh",
-                        "--topic",
-                        "first",
-                        "--property",
-                        "parse.key=true",
-                        "--property",
-                        "key.separator=:"),
-                0,
-                List.of());
-        RunningProcess consumed = cluster.tool(
-                "kafka-console-consumer.sh",
-                "--topic",
-                "first",
-                "--from-beginning",
-                "--max-messages",
-                "3",
-                "--property",
-                "print.key=true",
-                "--property",
-                "print.offset=true");
-        assertSays(consumed, 0, List.of("Offset:0\ta\tone", "Offset:1\tb\ttwo", "Offset:2\tc\tthree"));
-        assertEquals(List.of("Processed a total of 3 messages"), consumed.consumerErr());
     }
 
     @Test
