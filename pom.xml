@@ -43,10 +43,10 @@
     <!-- Tests provoke errors, and the code logs them. .mvn/output.bsh prints the output of the tests that have failed. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.printSummary>false</surefire.printSummary>
-    <!-- JUnit tags. "thorough" and each profile of tests/pom.xml run only the tests with their own tag. -->
+    <!-- JUnit tags. The first stage runs the tests without one. Each profile of tests/pom.xml runs only those with its own tag. -->
     <tests.only />
     <tests.optional>soak,rolls,comparison,plugins,vault,containers,kubernetes</tests.optional>
-    <tests.without>thorough,${tests.optional}</tests.without>
+    <tests.without>slow,thorough,${tests.optional}</tests.without>
 
     <!-- The slow checks, which the profile "thorough" switches on. -->
     <errorprone.main />
@@ -772,11 +772,18 @@
   </build>
 
   <profiles>
-    <!-- The second stage: the slow checks, and the tests with @Tag("thorough") instead of the others. -->
+    <!-- The first stage and the tests with @Tag("slow"): every kind of test, without further variants and seeds. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <tests.without>thorough,${tests.optional}</tests.without>
+      </properties>
+    </profile>
+    <!-- The second stage: the slow checks, and the tests with @Tag("slow") or @Tag("thorough") instead of the others. -->
     <profile>
       <id>thorough</id>
       <properties>
-        <tests.only>thorough</tests.only>
+        <tests.only>slow,thorough</tests.only>
         <tests.unit.minutes>10</tests.unit.minutes>
         <!-- These tests are long enough for the optimizing compiler, if it inlines less. -->
         <tests.unit.options>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8</tests.unit.options>

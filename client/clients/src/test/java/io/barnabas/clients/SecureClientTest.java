@@ -36,11 +36,13 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Clients that a broker with TLS or SASL accepts or refuses. No test waits for a time-out. */
 @Timeout(30)
+@Tag("slow")
 class SecureClientTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";
 

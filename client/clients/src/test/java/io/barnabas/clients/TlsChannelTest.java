@@ -16,11 +16,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two ends of a connection whose sockets take and return a few bytes at a time. */
 @Timeout(120)
+@Tag("slow")
 class TlsChannelTest {
     private static final int MAX_BUFFERED_BYTES = 5000;
 

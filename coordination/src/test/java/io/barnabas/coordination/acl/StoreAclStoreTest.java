@@ -38,6 +38,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -292,6 +293,7 @@ class StoreAclStoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Unknown:x", "", "Topic:"})
+    @Tag("slow")
     void shouldKeepFollowingAfterAnInvalidNotificationNextToAGoodOne(String invalid) {
         // Given
         AclStore other = started(server.connect(), PATIENT_MS);

@@ -61,9 +61,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The balancer's election and state in a real ZooKeeper. */
+@Tag("slow")
 class BalancerStoreTest {
     private static final TopicPartition T0 = new TopicPartition("t", 0);
     private static final BalancerState BUSY = new BalancerState(

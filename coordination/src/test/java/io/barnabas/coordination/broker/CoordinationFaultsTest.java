@@ -43,10 +43,12 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three brokers over a store whose connections break, whose sessions end and whose replies are lost, all the time. */
+@Tag("slow")
 class CoordinationFaultsTest {
     private static final int STEPS = 120;
 

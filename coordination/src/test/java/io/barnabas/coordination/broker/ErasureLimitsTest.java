@@ -22,9 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One user's erasures leave room for those of the others. */
+@Tag("slow")
 class ErasureLimitsTest {
     private static final KeyHashes KEYS = KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], List.of(new byte[1]));
 

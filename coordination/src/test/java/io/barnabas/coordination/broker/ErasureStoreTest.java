@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ErasureStoreTest {
@@ -220,6 +221,7 @@ class ErasureStoreTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLimitTheOpenAndTheEndedErasures() {
         for (int i = 0; i < 1_001; i++) {
             Uuid id = new Uuid(4, 10 + i);

@@ -32,8 +32,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class InMemoryClusterCoordinationTest extends ClusterFixture {
     private final ExecutorService executor = Executors.newSingleThreadExecutor();
     private final InMemoryMetadataServer server = new InMemoryMetadataServer(executor, System::currentTimeMillis);

@@ -6,8 +6,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the controller's contracts with the store in memory. */
+@Tag("slow")
 class InMemoryControllerTest {
     private final ExecutorService executor = Executors.newSingleThreadExecutor();
     private final InMemoryMetadataServer server = new InMemoryMetadataServer(executor, System::currentTimeMillis);

@@ -38,9 +38,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.curator.utils.PathUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The configuration in a store that no broker has prepared yet. */
+@Tag("slow")
 class StoreConfigStoreTest {
     private static final Map<String, String> VALIDATED =
             Map.of("retention.ms", "1000", "confluent.value.schema.validation", "true");

@@ -24,9 +24,11 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ZooKeeperClusterCoordinationTest extends ClusterFixture {
     private static final AtomicInteger CHROOTS = new AtomicInteger();
     // Unlike Curator's TestingServer, it can be told to end a session.

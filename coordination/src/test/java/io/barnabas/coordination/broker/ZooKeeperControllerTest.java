@@ -12,8 +12,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the controller's contracts with one ZooKeeper server. Each test has its own chroot. */
+@Tag("slow")
 class ZooKeeperControllerTest {
     private static final AtomicInteger CHROOTS = new AtomicInteger();
     private static TestingServer zookeeper;

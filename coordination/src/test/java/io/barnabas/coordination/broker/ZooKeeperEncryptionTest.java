@@ -11,7 +11,9 @@ import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 class ZooKeeperEncryptionTest extends EncryptionContract {
     private static final AtomicInteger CHROOTS = new AtomicInteger();
     private static TestingServer zookeeper;

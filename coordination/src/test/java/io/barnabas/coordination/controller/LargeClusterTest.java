@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts what the controller reads, writes and encodes. Nothing here is timed. */
+@Tag("slow")
 class LargeClusterTest {
     /** The work from the kill of a broker until its last partition has been sent. */
     private record Cost(long storeRequests, long encodedBytes) {}

@@ -10,11 +10,13 @@ import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the detectors of a few brokers with the in-memory store and a simulated clock. */
+@Tag("slow")
 class FailureDetectorTest {
     /** Three probes 50 ms apart, and one more after the pause for objections. */
     private static final long NOTICED_MS = 200;

@@ -30,8 +30,10 @@ import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ZooKeeperMetadataStoreTest extends MetadataStoreContract {
     private static final AtomicInteger CHROOTS = new AtomicInteger();
     private static final int DEFAULT_MAX_BYTES = 0xfffff;

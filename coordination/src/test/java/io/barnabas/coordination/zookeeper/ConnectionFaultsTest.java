@@ -23,9 +23,11 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The promises of {@link MetadataStore} that Curator's defaults would break, against a real server behind a faulty network. */
+@Tag("slow")
 class ConnectionFaultsTest {
     private static final int LONG_SESSION_MS = 20_000;
     private static final int SHORT_SESSION_MS = 4_000;

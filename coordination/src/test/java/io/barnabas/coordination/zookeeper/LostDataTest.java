@@ -22,10 +22,12 @@ import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real server comes back at the same address, but with other data. */
+@Tag("slow")
 class LostDataTest {
     private static final int SESSION_MS = 2_000;
 

@@ -29,9 +29,11 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The events of the login and the connection, without a server. */
+@Tag("slow")
 class ZooKeeperSessionTest {
     private static final int SHORT_TIMEOUT_MS = 50;
     private static final int LONG_TIMEOUT_MS = 60_000;

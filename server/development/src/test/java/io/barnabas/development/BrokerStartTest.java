@@ -26,10 +26,12 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The order of a real broker's start. It is tested here because this module has both the broker and ZooKeeper's server. */
+@Tag("slow")
 class BrokerStartTest {
     private static final String REGISTRATION = "/brokers/ids/0";
     private static final byte[] PREDECESSOR =

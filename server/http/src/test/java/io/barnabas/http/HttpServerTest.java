@@ -24,8 +24,10 @@ import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class HttpServerTest {
     private static final String HOST = "127.0.0.1";
     private static final HttpLimits LIMITS = new HttpLimits(20, 1_000, 3_000, 4);

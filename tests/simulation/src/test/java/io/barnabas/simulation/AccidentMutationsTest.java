@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Takes away each protection against an accident, and checks that a rule notices. */
+@Tag("slow")
 class AccidentMutationsTest {
     /** Seeds that are a thousand apart have the same accident and settings. */
     private static void expect(String rule, Kind kind, Hooks hooks) {

@@ -10,10 +10,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the seeds that end with an accident. -Dsimulation.seeds sets 10 times the number of runs. */
+@Tag("slow")
 class AccidentsTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 200) / 10;
-    private static final long FIRST_STAGE_SEEDS = Accidents.Kind.values().length;
-    private static final long MAX_SEEDS = FIRST_STAGE_SEEDS + 80;
+    private static final long BASIC_SEEDS = Accidents.Kind.values().length;
+    private static final long MAX_SEEDS = BASIC_SEEDS + 80;
 
     /** Unclean elections and power cuts of all brokers forgive far more than the ordinary faults. */
     private static final int MAX_FORGIVEN_PERCENT = 30;
@@ -37,7 +38,7 @@ class AccidentsTest {
     void shouldKeepItsRulesInEachAccident() {
         // When
         Runs runs = new Runs();
-        for (long run = 0; run < FIRST_STAGE_SEEDS; run++) {
+        for (long run = 0; run < BASIC_SEEDS; run++) {
             runs.play(FIRST + run);
         }
 
@@ -51,7 +52,7 @@ class AccidentsTest {
     void shouldKeepItsRulesInAllCasesThatMatter() {
         // When. Any change of the product gives the seeds other runs, so further ones follow while a case is missing.
         Runs runs = new Runs();
-        for (long run = FIRST_STAGE_SEEDS; run < SEEDS || run < MAX_SEEDS && !has(runs, CASES); run++) {
+        for (long run = BASIC_SEEDS; run < SEEDS || run < MAX_SEEDS && !has(runs, CASES); run++) {
             runs.play(run / PER_THOUSAND * 1_000 + FIRST + run % PER_THOUSAND);
         }
 
@@ -67,7 +68,7 @@ class AccidentsTest {
     @Test
     @Tag("thorough")
     void shouldHaveTheSameTraceForTheSameSeed() {
-        for (long seed = FIRST; seed < FIRST + FIRST_STAGE_SEEDS; seed++) {
+        for (long seed = FIRST; seed < FIRST + BASIC_SEEDS; seed++) {
             assertEquals(new Scenario(seed, Hooks.NONE, false).play(), new Scenario(seed, Hooks.NONE, false).play());
         }
     }

@@ -15,9 +15,11 @@ import io.barnabas.storage.producer.VerificationGuard;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Puts faults back that the append path once had, and checks that the simulation detects each. */
+@Tag("slow")
 class AppendMutationsTest {
     @Test
     void shouldNoticeTransactionsThatAreNotVerified() {

@@ -36,10 +36,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the balancer under faults, together with an operator. -Dsimulation.seeds sets 25 times the number of runs. */
+@Tag("slow")
 class BalancerTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 200) / 25;
-    private static final long FIRST_STAGE_SEEDS = 4;
-    private static final long MAX_SEEDS = FIRST_STAGE_SEEDS + 40;
+    private static final long BASIC_SEEDS = 4;
+    private static final long MAX_SEEDS = BASIC_SEEDS + 40;
     private static final int MAX_FORGIVEN_PERCENT = 20;
     private static final long FIRST = Scenario.FIRST_BALANCER_SEED;
     private static final List<String> CASES = List.of(
@@ -59,7 +60,7 @@ class BalancerTest {
     void shouldKeepItsRulesWithEachSetOfClients() {
         // When
         Runs runs = new Runs();
-        for (long run = 0; run < FIRST_STAGE_SEEDS; run++) {
+        for (long run = 0; run < BASIC_SEEDS; run++) {
             Runs.assertFewStoreRequests(runs.play(FIRST + run));
         }
 
@@ -73,7 +74,7 @@ class BalancerTest {
     void shouldKeepItsRulesInAllCasesThatMatter() {
         // When. Any change of the product gives the seeds other runs, so further ones follow while a case is missing.
         Runs runs = new Runs();
-        for (long run = FIRST_STAGE_SEEDS; run < SEEDS || run < MAX_SEEDS && !hasAllCases(runs); run++) {
+        for (long run = BASIC_SEEDS; run < SEEDS || run < MAX_SEEDS && !hasAllCases(runs); run++) {
             Runs.assertFewStoreRequests(runs.play(run / (1_000 - FIRST) * 1_000 + FIRST + run % (1_000 - FIRST)));
         }
 

@@ -35,6 +35,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Quotas of users and client ids that change while brokers fail and lose ZooKeeper. Every broker with a session applies a
  * change within a moment. Clients stay near their quotas, and replication is never throttled.
  */
+@Tag("slow")
 class ClientQuotasTest {
     private static final int SIZE = 3;
     private static final long LIMIT_MS = 60_000;

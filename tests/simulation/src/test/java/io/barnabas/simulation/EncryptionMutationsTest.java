@@ -30,9 +30,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fails each check of {@link EncryptionRules} on purpose. */
+@Tag("slow")
 class EncryptionMutationsTest {
     private static final TopicPartition SECRET = new TopicPartition("secret", 0);
 

@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Violates the rules of Kafka 4's groups on purpose and checks that the simulation detects it. */
+@Tag("slow")
 class GroupMutationsTest {
     private static void expectWithMembers(String invariant, Hooks hooks) {
         Mutations.expect(invariant, hooks, 3, 4);

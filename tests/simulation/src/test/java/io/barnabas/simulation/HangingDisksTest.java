@@ -14,10 +14,12 @@ import io.barnabas.simulation.client.SimProducer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks that hang under a producer. Unclean elections are allowed, but none is needed. */
+@Tag("slow")
 class HangingDisksTest {
     private static final List<Integer> IDS = List.of(0, 1, 2);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

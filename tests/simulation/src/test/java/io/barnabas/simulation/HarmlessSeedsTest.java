@@ -21,19 +21,19 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Runs clusters under delays that Apache Kafka sits out. -Dsimulation.seeds scales the number of runs. */
 class HarmlessSeedsTest {
-    private static final long FIRST_STAGE_SEEDS = 3;
+    private static final long BASIC_SEEDS = 3;
     private static final long ENOUGH_SEEDS = 15;
     private static final long SEEDS = Long.getLong("simulation.seeds", 200) / 10;
 
     @TestFactory
     Stream<DynamicTest> shouldSitOutDelays() {
-        return play(1, FIRST_STAGE_SEEDS);
+        return play(1, BASIC_SEEDS);
     }
 
     @TestFactory
     @Tag("thorough")
     Stream<DynamicTest> shouldSitOutDelaysWithMoreSeeds() {
-        return play(FIRST_STAGE_SEEDS + 1, SEEDS);
+        return play(BASIC_SEEDS + 1, SEEDS);
     }
 
     private static Stream<DynamicTest> play(long first, long last) {

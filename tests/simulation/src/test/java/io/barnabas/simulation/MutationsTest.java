@@ -36,10 +36,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
 
 /** Violates each invariant on purpose and checks that the simulation detects it. */
+@Tag("slow")
 class MutationsTest {
     private static final TopicPartition ANY = new TopicPartition("any", 0);
 

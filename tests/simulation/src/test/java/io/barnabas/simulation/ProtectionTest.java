@@ -11,10 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs encryption and erasure under faults. -Dsimulation.seeds sets 20 times the number of runs. */
+@Tag("slow")
 class ProtectionTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 200) / 20;
-    private static final long FIRST_STAGE_SEEDS = 4;
-    private static final long MAX_SEEDS = FIRST_STAGE_SEEDS + 40;
+    private static final long BASIC_SEEDS = 4;
+    private static final long MAX_SEEDS = BASIC_SEEDS + 40;
     private static final int MAX_FORGIVEN_PERCENT = 10;
     private static final long FIRST = Scenario.FIRST_PROTECTION_SEED;
     private static final long PER_THOUSAND = Scenario.FIRST_BALANCER_SEED - FIRST;
@@ -46,7 +47,7 @@ class ProtectionTest {
     void shouldKeepItsRulesWithEachSetOfClients() {
         // When
         Runs runs = new Runs();
-        for (long run = 0; run < FIRST_STAGE_SEEDS; run++) {
+        for (long run = 0; run < BASIC_SEEDS; run++) {
             runs.play(FIRST + run);
         }
 
@@ -60,7 +61,7 @@ class ProtectionTest {
     void shouldKeepItsRulesInAllCasesThatMatter() {
         // When. Any change of the product gives the seeds other runs, so further ones follow while a case is missing.
         Runs runs = new Runs();
-        for (long run = FIRST_STAGE_SEEDS; run < SEEDS || run < MAX_SEEDS && !hasAllCases(runs); run++) {
+        for (long run = BASIC_SEEDS; run < SEEDS || run < MAX_SEEDS && !hasAllCases(runs); run++) {
             runs.play(run / PER_THOUSAND * 1_000 + FIRST + run % PER_THOUSAND);
         }
 

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Misleads the recovery of logs on purpose and checks that the simulation detects it. */
+@Tag("slow")
 class RecoveryMutationsTest {
     private static Hooks withoutFiles(String... suffixes) {
         return new Hooks() {

@@ -21,10 +21,10 @@ class SimulationTest {
     private static final long OLD_PROTOCOL_SEEDS = SEEDS / 5;
 
     /** The first stage has each of the four sets of clients three times, and clusters of three, four and five brokers. */
-    private static final long FIRST_STAGE_SEEDS = 14;
+    private static final long BASIC_SEEDS = 14;
 
     /** One without transactions, and one with them. */
-    private static final long FIRST_STAGE_OLD_PROTOCOL_SEEDS = 2;
+    private static final long BASIC_OLD_PROTOCOL_SEEDS = 2;
 
     /** Twice the usual share. */
     private static final int MAX_FORGIVEN_PERCENT = 3;
@@ -54,13 +54,13 @@ class SimulationTest {
 
     @TestFactory
     Stream<DynamicTest> shouldKeepItsPromisesUnderFaults() {
-        return underFaults(1, FIRST_STAGE_SEEDS, COMMON_CASES);
+        return underFaults(1, BASIC_SEEDS, COMMON_CASES);
     }
 
     @TestFactory
     @Tag("thorough")
     Stream<DynamicTest> shouldKeepItsPromisesUnderFaultsWithMoreSeeds() {
-        return underFaults(FIRST_STAGE_SEEDS + 1, SEEDS, RARE_CASES);
+        return underFaults(BASIC_SEEDS + 1, SEEDS, RARE_CASES);
     }
 
     private static Stream<DynamicTest> underFaults(long first, long last, List<String> transactionCases) {
@@ -78,14 +78,15 @@ class SimulationTest {
 
     /** As during an upgrade, when inter.broker.protocol.version is still an old one. */
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> shouldKeepItsPromisesWithOldProtocols() {
-        return withOldProtocols(1, FIRST_STAGE_OLD_PROTOCOL_SEEDS);
+        return withOldProtocols(1, BASIC_OLD_PROTOCOL_SEEDS);
     }
 
     @TestFactory
     @Tag("thorough")
     Stream<DynamicTest> shouldKeepItsPromisesWithOldProtocolsAndMoreSeeds() {
-        return withOldProtocols(FIRST_STAGE_OLD_PROTOCOL_SEEDS + 1, OLD_PROTOCOL_SEEDS);
+        return withOldProtocols(BASIC_OLD_PROTOCOL_SEEDS + 1, OLD_PROTOCOL_SEEDS);
     }
 
     private static Stream<DynamicTest> withOldProtocols(long first, long last) {
@@ -102,6 +103,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldHaveTheSameTraceForTheSameSeed() {
         for (long seed : new long[] {1, 2, 3, 14}) {
             assertEquals(play(seed), play(seed), "seed " + seed);
@@ -109,11 +111,13 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldHaveAnotherTraceForAnotherSeed() {
         assertNotEquals(play(1).traceHash(), play(2).traceHash());
     }
 
     @Test
+    @Tag("slow")
     void shouldWorkWhenNothingGoesWrong() {
         // When
         Outcome outcome = new Scenario(1, Hooks.NONE, true).play();

@@ -25,7 +25,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Breaks each rule of tiered storage, and checks that the simulation notices. A defect that shows only at a time limit is in the second stage. */
+/** Breaks each rule of tiered storage, and checks that the simulation notices. A defect that shows only at a time limit has the tag "thorough". */
+@Tag("slow")
 class TierMutationsTest {
     /** Odd seeds have no transactions, and are faster. */
     private static void expect(String rule, String finding, Hooks hooks) {

@@ -9,13 +9,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the seeds with tiered storage. -Dsimulation.seeds sets 10 times the number of runs. */
+@Tag("slow")
 class TierTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 200) / 10;
 
     /** One with transactions, and one without. */
-    private static final long FIRST_STAGE_SEEDS = 2;
+    private static final long BASIC_SEEDS = 2;
 
-    private static final long MAX_SEEDS = FIRST_STAGE_SEEDS + 80;
+    private static final long MAX_SEEDS = BASIC_SEEDS + 80;
 
     /** Replaced disks and unclean elections forgive more than the ordinary faults. */
     private static final int MAX_FORGIVEN_PERCENT = 15;
@@ -43,7 +44,7 @@ class TierTest {
     void shouldKeepItsRulesUnderFaults() {
         // When
         Runs runs = new Runs();
-        for (long run = 0; run < FIRST_STAGE_SEEDS; run++) {
+        for (long run = 0; run < BASIC_SEEDS; run++) {
             runs.play(FIRST + run);
         }
 
@@ -56,7 +57,7 @@ class TierTest {
     void shouldKeepItsRulesInAllCasesThatMatter() {
         // When. Any change of the product gives the seeds other runs, so further ones follow while a case is missing.
         Runs runs = new Runs();
-        for (long run = FIRST_STAGE_SEEDS; run < SEEDS || run < MAX_SEEDS && !has(runs, CASES); run++) {
+        for (long run = BASIC_SEEDS; run < SEEDS || run < MAX_SEEDS && !has(runs, CASES); run++) {
             runs.play(run / PER_THOUSAND * 1_000 + FIRST + run % PER_THOUSAND);
         }
 
@@ -72,7 +73,7 @@ class TierTest {
     @Test
     @Tag("thorough")
     void shouldHaveTheSameTraceForTheSameSeed() {
-        for (long seed = FIRST; seed < FIRST + FIRST_STAGE_SEEDS; seed++) {
+        for (long seed = FIRST; seed < FIRST + BASIC_SEEDS; seed++) {
             assertEquals(new Scenario(seed, Hooks.NONE, false).play(), new Scenario(seed, Hooks.NONE, false).play());
         }
     }

@@ -26,9 +26,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Violates each invariant of transactions and compaction on purpose and checks that the simulation detects it. */
+@Tag("slow")
 class TransactionMutationsTest {
     private static final int EMPTY = 0;
     private static final int PREPARE_COMMIT = 2;

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.curator.test.TestingServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * line by line. The only differences are our own explanations, hidden passwords, and the order when all users are listed from ZooKeeper.
  */
 @Timeout(60)
+@Tag("slow")
 class ConfigCommandTest {
     private static final String TOOL = "kafka-configs";
 

@@ -47,11 +47,13 @@ import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command with a server that has SASL. Each test has one chroot for the old cluster, and one for the new. */
+@Tag("slow")
 class BackupCommandTest {
 
     private static final String MODULE = "org.apache.zookeeper.server.auth.DigestLoginModule required ";

@@ -31,12 +31,14 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The doctor finds what is wrong with TLS, logins and permissions. {@code scripts/test-certificates} makes the files. */
+@Tag("slow")
 class SecurityStepsTest {
     private static final char[] PASSWORD = "secret".toCharArray();
     private static final Map<ApiKeys, ApiMessage> WITH_PLAIN =

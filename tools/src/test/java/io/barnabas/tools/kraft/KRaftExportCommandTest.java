@@ -52,8 +52,10 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.zookeeper.KeeperException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class KRaftExportCommandTest extends FixtureTest {
 
     private static final String SECRET_KEY = "listener.name.tls.ssl.key.password";

@@ -21,9 +21,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ends each step before and after each of its writes to files and znodes, and then repeats or undoes it. */
+@Tag("slow")
 class KilledExportTest extends FixtureTest {
 
     /** Each command waits for ZooKeeper's client to close, which sleeps for 100 ms. So the attempts run side by side. */

@@ -17,11 +17,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The plan must not lead an operator into a loss, also with a wrong or an old file. */
+@Tag("slow")
 class OperatorMistakesTest extends FixtureTest {
 
     private static final String AUTHORIZER = "authorizer.class.name=kafka.security.authorizer.AclAuthorizer";

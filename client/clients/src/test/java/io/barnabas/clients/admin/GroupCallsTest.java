@@ -67,6 +67,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -297,6 +298,7 @@ class GroupCallsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveUpOnACoordinatorThatNeverComesWhenTheTimeIsOver() {
         broker.serve(ApiKeys.FIND_COORDINATOR, request -> new FindCoordinatorResponseData()
                 .setCoordinators(List.of(new Coordinator()

@@ -34,6 +34,7 @@ import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -155,6 +156,7 @@ class ProducerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepOrderAndWriteNothingTwiceWhenRequestsFail() {
         // Given every third request refused, every seventh written but its answer lost
         log.script = request -> request % 7 == 6
@@ -171,6 +173,7 @@ class ProducerTest {
 
     /** The old leader is frozen. Its batches are retried only after the request time-out. */
     @Test
+    @Tag("slow")
     void shouldKeepOrderWithoutNumbersWhenTheLeaderMoves() throws IOException {
         CountDownLatch end = new CountDownLatch(1);
         try (FakeBroker next = new FakeBroker(broker).serve(ApiKeys.PRODUCE, log::onProduce)) {

@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SearchClientTlsTest {
     @Test
     void shouldTrustOnlyTheConfiguredAuthority(@TempDir Path dir) throws Exception {

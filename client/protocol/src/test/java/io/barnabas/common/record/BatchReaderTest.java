@@ -9,8 +9,10 @@ import io.barnabas.common.record.compression.BufferSupplier;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BatchReaderTest {
     private static final int BATCHES = 300;
 

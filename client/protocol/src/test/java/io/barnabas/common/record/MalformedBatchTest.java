@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that damaged and hostile batches cause only the declared exceptions and need little memory. */
+@Tag("slow")
 class MalformedBatchTest {
     /** The memory that reading one damaged batch of a few hundred bytes may allocate. It only covers the codecs' buffers. */
     private static final long ALLOCATION_LIMIT = 6L << 20;

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.record.DefaultRecordBatch;
 import org.apache.kafka.common.record.MutableRecordBatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that batches of magic 2 are compatible with the reference kafka-clients, in both directions. */
+@Tag("slow")
 class RecordBatchCompatibilityTest {
     private static final int ROUNDS = 400;
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -231,6 +232,7 @@ class AvroSchemaTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveUpOnADefaultThatHasTooManyReadings() {
         String other = "{'type':'record','name':'S','fields':[{'name':'a','type':['R','S']}]}";
         String value = "{'a':".repeat(60) + "1" + "}".repeat(60);

@@ -11,11 +11,13 @@ import io.barnabas.common.FieldFilter.Outcome;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 class CelFilterTest {
     private static final String ORDER =
             """

@@ -13,10 +13,12 @@ import io.barnabas.schema.SchemaType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class JsonCompatibilityTest {
     private static final String OPEN = "{'properties':{'a':{'type':'string'}}}";
     private static final String CLOSED = "{'properties':{'a':{'type':'string'}},'additionalProperties':false}";

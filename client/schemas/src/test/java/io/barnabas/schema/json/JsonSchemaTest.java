@@ -198,6 +198,7 @@ class JsonSchemaTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLimitTheTimeForHostileSchemas() throws InvalidSchemaException {
         StringBuilder chain = new StringBuilder("{\"$ref\":\"#/definitions/0\",\"definitions\":{");
         for (int i = 0; i < 10_000; i++) {
@@ -245,6 +246,7 @@ class JsonSchemaTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveUpOnLargeHostileSchemas() throws InvalidSchemaException {
         assertGivesUp(10_000, 4_500, 3_000, new Budget(SMALL_BUDGET_UNITS));
     }

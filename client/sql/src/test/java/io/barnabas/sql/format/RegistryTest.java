@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("slow")
 class RegistryTest {
     private static final Map<String, String> NOBODY = Map.of("schema.registry.url", "http://127.0.0.1:1");
 

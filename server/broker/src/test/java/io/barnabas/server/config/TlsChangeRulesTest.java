@@ -19,9 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class TlsChangeRulesTest {
     private static final String PREFIX = "listener.name.ssl.ssl.keystore.";
     private static final String TRUST_STORE = "listener.name.ssl.ssl.truststore.location";

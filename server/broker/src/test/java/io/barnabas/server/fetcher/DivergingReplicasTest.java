@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs seeded histories of leader changes over three replicas on real disks. Followers copy, lose records and restart. In the end
  * every log must equal the last leader's, byte for byte.
  */
+@Tag("slow")
 class DivergingReplicasTest {
     private static final int FIRST_SEEDS = 15;
     private static final int SEEDS = Integer.getInteger("barnabas.replication.seeds", 60);

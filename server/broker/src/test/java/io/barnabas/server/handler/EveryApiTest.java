@@ -67,6 +67,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The cost and the permissions of every served API. The requests are built from the specifications, so a new API is covered at
  * once. {@code HostileInputTest} damages the messages of the same {@link ApiKeys}.
  */
+@Tag("slow")
 class EveryApiTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 

@@ -28,12 +28,14 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apache Kafka's own clients set quotas and exceed them. */
 @Timeout(60)
+@Tag("slow")
 class QuotasOfRealClientsTest {
     private static final int RECORDS = 12;
     private static final int RECORD_BYTES = 10_000;

@@ -42,12 +42,14 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apache Kafka's own clients against real sockets, handlers and logs; only ZooKeeper is a fake. */
 @Timeout(60)
+@Tag("slow")
 class RealClientsTest {
     private TestBroker broker;
     private Admin admin;

@@ -17,11 +17,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Requests that claim to be larger than they are, or that are as large as they can be. Every listener decodes them alike. */
 @Timeout(120)
+@Tag("slow")
 class HostileRequestsTest {
     /** A clock that runs five times as fast, because a request may stall for some seconds. */
     private static final Time FAST = new Time() {

@@ -53,12 +53,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The heap of requests and the memory of unread responses are limited for each user. */
+@Tag("slow")
 class RequestHeapTest {
     /** A user has 2 MiB of it for requests. */
     private static final long SMALL_HEAP = 16 << 20;

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class GroupLagTest {
     private static final TopicPartition READ = new TopicPartition("orders", 0);
     private static final TopicPartition BEHIND = new TopicPartition("orders", 1);

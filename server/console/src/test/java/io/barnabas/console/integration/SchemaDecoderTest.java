@@ -25,9 +25,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLParameters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SchemaDecoderTest {
     private static final byte[] WITH_SCHEMA = {0, 0, 0, 1, 2, 7};
     private static final byte[] NO_HEADER = {};

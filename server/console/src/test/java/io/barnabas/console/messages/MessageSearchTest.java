@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -135,6 +136,7 @@ class MessageSearchTest {
     /** Batches of all sizes and codecs, gaps between offsets, and times that go back. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void shouldShowEachMessageOnExactlyOnePage(boolean newestFirst) {
         for (int seed = 0; seed < 10; seed++) {
             MessageSearchTest run = new MessageSearchTest();

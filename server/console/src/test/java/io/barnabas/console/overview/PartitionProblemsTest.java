@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PartitionProblemsTest {
@@ -148,6 +149,7 @@ class PartitionProblemsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSayWhatItKnowsIfZooKeeperAndAReplicaDoNotAnswer() {
         stored = new CompletableFuture<>();
         cluster.silent.add(1);

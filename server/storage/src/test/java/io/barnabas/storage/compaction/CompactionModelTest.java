@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Appends to random logs and cleans them in turns. Compares the result with what a reader of the whole log would keep. */
+@Tag("slow")
 class CompactionModelTest {
     private static final int RUNS = 150;
 

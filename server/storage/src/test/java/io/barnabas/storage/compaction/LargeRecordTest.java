@@ -14,9 +14,11 @@ import io.barnabas.common.record.compression.BufferSupplier;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A record can unpack to more than the heap holds, so compaction and erasure must not keep one in memory. */
+@Tag("slow")
 class LargeRecordTest {
     private static final int LARGE = 8 << 20;
     private static final byte[] SMALL = {1};

@@ -9,8 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class OffsetMapTest {
     private static ByteBuffer key(Object key) {
         return ByteBuffer.wrap(key.toString().getBytes(StandardCharsets.UTF_8));

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Flips a bit in each file of a log directory, cuts it and removes it, and starts on the result: plain and encrypted. */
+@Tag("slow")
 class DamagedFilesTest {
     private static final TopicPartition OTHER = new TopicPartition(TP.topic(), 1);
     private static final String FOLDER = LogFileNames.directoryName(TP) + "/";
@@ -57,7 +58,7 @@ class DamagedFilesTest {
      */
     private static final String BATCHES = "..acC." + ".A.ac." + "C..A.." + "a.A. aA" + "c.C";
 
-    /** The kinds of files, and the bits that the first stage flips in them. A negative number counts from the end. */
+    /** The kinds of files, and the bits that the short test flips in them. A negative number counts from the end. */
     private static final Map<String, List<Integer>> BITS = new TreeMap<>(Map.ofEntries(
             // The first magic. In the second batch: an offset that is lower, one that is higher, and the length.
             Map.entry(

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class StoppedLogTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void shouldEndLikeTheRecoveryWhereverTheDamageIs(Damage damage) throws IOException {
         List<String> differences = new ArrayList<>();
         for (int batch = 0; batch < BATCHES; batch++) {

@@ -27,10 +27,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.storage.internals.log.ProducerAppendInfo;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same random appends to Kafka 3.9.1's producer state and ours; then each reads the other's snapshot. */
+@Tag("slow")
 class ProducerStateCompatibilityTest {
     private static final int EXPIRATION_MS = 1_000_000;
     private static final int ROUNDS = 60;

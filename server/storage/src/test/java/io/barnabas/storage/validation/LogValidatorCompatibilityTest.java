@@ -19,9 +19,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same random batches, good and bad, to Kafka 3.9.1's validator and ours. */
+@Tag("slow")
 class LogValidatorCompatibilityTest {
     private static final int ROUNDS = 1500;
     private static final long NOW = 1_700_000_000_000L;

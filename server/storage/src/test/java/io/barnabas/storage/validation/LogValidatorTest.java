@@ -30,6 +30,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -258,6 +259,7 @@ class LogValidatorTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldAllocateNothingPerRecord() {
         // Given
         MemoryRecords few = direct(keyless(10));
@@ -277,6 +279,7 @@ class LogValidatorTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNeverThrowAnythingButApiExceptionsForDamagedBatches() {
         long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);

@@ -18,12 +18,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Finds methods and fields whose name the product's code never uses. Tests, comments and strings do not count. It
  * misses members with a common name.
  */
+@Tag("slow")
 class DeadCodeTest {
     private static final Pattern GENERATED = Pattern.compile("\\.common\\.message\\.|\\.Jte");
     private static final Pattern FOR_APPLICATIONS = Pattern.compile("\\.(clients|testkit)\\.");

@@ -14,9 +14,11 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the compiled classes against the package rules of {@code docs/architecture.md}. */
+@Tag("slow")
 class LayersTest {
     /** These packages must give the same answer for the same inputs, so that a cluster can run under a seed. */
     private static final String[] DETERMINISTIC = {

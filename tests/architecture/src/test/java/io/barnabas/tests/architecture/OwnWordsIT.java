@@ -16,12 +16,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks rule 9 of docs/style.md: no string in our classes, annotations included, repeats more than one line or one
  * sentence of a string in Apache Kafka's. It runs after packaging, which gathers Apache's jars.
  */
+@Tag("slow")
 class OwnWordsIT {
     private static final int LINE_CHARS = 120;
 

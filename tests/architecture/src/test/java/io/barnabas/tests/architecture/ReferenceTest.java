@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generates the pages of docs/reference from the code, and compares them with those in the checkout. */
+@Tag("slow")
 class ReferenceTest {
     private static final String RENEW = "scripts/test ReferenceTest -Dreference.write=true";
 

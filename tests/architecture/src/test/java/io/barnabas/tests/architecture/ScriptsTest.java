@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the scripts with ShellCheck and their own tests, and compares the Windows scripts with the shell scripts. */
+@Tag("slow")
 class ScriptsTest {
     @Test
     void shouldPassShellCheck() throws IOException, InterruptedException {

@@ -21,9 +21,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the coding rules: size limits, a package-info.java in every package, and no banned calls. */
+@Tag("slow")
 class TidyTest {
     private static final int FILE_LINES = 600;
     private static final int METHOD_LINES = 60;

@@ -50,6 +50,7 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
  * same decisions.
  */
 @ExtendWith(RootLocale.class)
+@Tag("slow")
 class AclAuthorizerContractTest {
     private static final int ROUNDS = 30;
     private static final int TIMEOUT_MS = 20_000;

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Feeds malformed input to every message class and version. Only {@link SchemaException} may be thrown. Allocations must depend
  * on the actual size of the input, not on the lengths that it declares.
  */
+@Tag("slow")
 class HostileInputTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int ROUNDS = Integer.getInteger("barnabas.rounds", 4);

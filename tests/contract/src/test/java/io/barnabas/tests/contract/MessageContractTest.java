@@ -10,6 +10,7 @@ import io.barnabas.common.protocol.Message;
 import io.barnabas.common.protocol.UnsupportedVersionException;
 import java.util.List;
 import org.apache.kafka.common.protocol.types.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Exchanges randomly filled messages of every class and version with the real kafka-clients, both ways, byte for byte.
  * {@code -Dseed=N} tries other values, {@code -Dbarnabas.rounds=N} makes it longer.
  */
+@Tag("slow")
 class MessageContractTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int ROUNDS = Integer.getInteger("barnabas.rounds", 40);

@@ -17,9 +17,11 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.common.security.kerberos.KerberosName;
 import org.apache.kafka.common.security.kerberos.KerberosShortNamer;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Generated rules give generated names the same principals as in Apache Kafka, and refuse the same rules and names. */
+@Tag("slow")
 class PrincipalRulesContractTest {
     private static final int CASES = 30_000;
     private static final String REALM = "OURS";

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sends requests of all APIs and versions over a socket to the broker's handlers. The client has no permissions, so one input
  * does not change the outcome of the next. An input is a request with its header.
  */
+@Tag("slow")
 class RequestsFuzzTest {
     /** The network layer checks large frames before they are complete. An input that ends with this byte is padded to one. */
     private static final byte PADDED = '+';

@@ -27,6 +27,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * SaslHandshake 1 (H), SaslHandshake 0 (h), SaslAuthenticate (A), or a frame without a header. Text in angle brackets is sent in
  * Base64, and a dollar sign stands for the server's SCRAM nonce.
  */
+@Tag("slow")
 class SaslFuzzTest {
     private static final String LINE_END = "\r\n";
     private static final Pattern TO_ENCODE = Pattern.compile("<([^>]*)>");

@@ -29,9 +29,11 @@ import org.apache.kafka.coordinator.group.metrics.GroupCoordinatorMetrics;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
 import org.apache.kafka.timeline.SnapshotRegistry;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The coordinator of Apache Kafka 4 replays our records. One that it refuses costs all groups of the partition. */
+@Tag("slow")
 class ApacheLoadsGroupsTest {
     private static final RecordSerde OURS = new RecordSerde(GroupRecords::newKey, GroupRecords::newValue);
     private static final GroupCoordinatorRecordSerde THEIRS = new GroupCoordinatorRecordSerde();

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Consumer groups (KIP-848) with kafka-clients, librdkafka and franz-go. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class ConsumerGroupsIT {
     private static final String FEATURE = "group.version";
     private static final Client JAVA = Client.java(JavaConsumer.class);

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Share groups (KIP-932) with kafka-clients, librdkafka and franz-go. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class ShareGroupsIT {
     private static final String FEATURE = "share.version";
     private static final String STATE = "__share_group_state";

@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Presses the Tab key in real shells on a pseudo terminal. */
+@Tag("slow")
 class CompletionIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -47,6 +47,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Uses the console's actions on a cluster with logins and ACLs. Apache's broker is the controller and the coordinator, and leads
  * partition 1. Alice gets one permission after the other. Bob may only open the console.
  */
+@Tag("slow")
 class ConsoleActionsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Pattern TOKEN = Pattern.compile("name=\"token\" value=\"([^\"]+)\"");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests console consumers in groups: they resume at committed offsets, share partitions, and take over from stopped members. */
+@Tag("slow")
 class ConsoleGroupIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration SHORT_SESSION = Duration.ofSeconds(6);

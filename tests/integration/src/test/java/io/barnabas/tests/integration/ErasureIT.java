@@ -53,6 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Erases keys with kafka-erase.sh, and searches the brokers' files for them. Each test has its own topics and its own person. */
+@Tag("slow")
 class ErasureIT {
     private static final List<List<Integer>> ON_BOTH = List.of(List.of(1, 2));
     private static final String PLAIN = "plain";

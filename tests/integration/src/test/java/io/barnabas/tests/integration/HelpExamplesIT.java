@@ -32,6 +32,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples in the help of every command. Those of kafka-sql.sh need Flink, so SqlIT runs them. */
+@Tag("slow")
 class HelpExamplesIT {
     private static final String MIGRATION = "zookeeper-security-migration.sh";
     private static final String DIGEST = "org.apache.zookeeper.server.auth.DigestLoginModule required ";

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One broker with two log directories becomes Apache Kafka 4, with the settings that the plan prints. */
+@Tag("slow")
 class KRaftExportIT {
 
     private static final Duration LIMIT = LocalCluster.START_LIMIT;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a broker does with log directories that it cannot use. */
+@Tag("slow")
 class LogDirsAtStartIT {
     @TempDir
     Path work;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests common mistakes of new users. Each must get a prompt message that names the cause and the fix, without a stack
  * trace. {@link StartMistakesIT} covers mistakes in starting servers.
  */
+@Tag("slow")
 class NewcomerMistakesIT {
     /** The commands give up after five seconds. This limit is generous, but below the clients' own minute. */
     private static final Duration LIMIT = Duration.ofSeconds(55);

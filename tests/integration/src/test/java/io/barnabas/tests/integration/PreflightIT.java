@@ -15,10 +15,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code kafka-doctor.sh --preflight} next to Apache's brokers. */
+@Tag("slow")
 class PreflightIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SECRET = "hunter2";

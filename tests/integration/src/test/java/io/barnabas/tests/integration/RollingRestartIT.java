@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rolls three brokers under load with kafka-rolling-restart.sh. Its restart command waits until the test has restarted the broker. */
+@Tag("slow")
 class RollingRestartIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TOPIC = "orders";

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Rolls Apache's brokers to Barnabas and back, one at a time. Producers and a consumer group run throughout. The rolls of three
  * brokers also have transactional applications.
  */
+@Tag("slow")
 class RollingUpgradeIT {
     private static final int PARTITIONS = 6;
     private static final int PER_SECOND = 400;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests starting and stopping ZooKeeper and the broker, and the state that survives a restart. */
+@Tag("slow")
 class StartStopIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

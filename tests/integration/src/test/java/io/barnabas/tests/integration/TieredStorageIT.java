@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tiered storage with an operator's plugin. */
+@Tag("slow")
 class TieredStorageIT {
     private static final String TOPIC = "history";
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);

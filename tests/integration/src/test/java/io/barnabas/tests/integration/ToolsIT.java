@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command lines of common Kafka tutorials. */
+@Tag("slow")
 class ToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

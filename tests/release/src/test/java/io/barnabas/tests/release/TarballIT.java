@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the tarball as someone who has nothing else. */
+@Tag("slow")
 class TarballIT {
     /** Scripts of Apache Kafka or of container images. The documents name them, but bin/ does not have them. */
     private static final Set<String> FOREIGN_SCRIPTS = Set.of(

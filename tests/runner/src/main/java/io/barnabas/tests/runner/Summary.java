@@ -49,14 +49,14 @@ public final class Summary {
      * Runs inside Maven. If {@code BARNABAS_CHECK_SKIPS} is set, as in CI, a skipped test fails the build unless
      * {@code tests/allowed-skips.txt} lists it.
      *
-     * @param args the top folder, and {@code -P} with the tag that the build has selected, if any
+     * @param args the top folder, and {@code -P} with the tags that the build has selected, if any
      */
     public static void main(String[] args) throws IOException, XMLStreamException {
         Summary summary = new Summary(Path.of(args[0]));
         List<String> forbiddenSkips =
                 System.getenv("BARNABAS_CHECK_SKIPS") == null ? List.of() : summary.unlistedSkips();
         // scripts/test runs the tests of both stages without a profile.
-        String text = summary.text(args[1].matches("-P(thorough)?") ? "" : " " + args[1], forbiddenSkips);
+        String text = summary.text(args[1].matches("-P(slow,thorough)?") ? "" : " " + args[1], forbiddenSkips);
         // Maven prints some 50 lines after its last module.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.print(text)));
         if (!summary.failed.isEmpty() || !forbiddenSkips.isEmpty()) {

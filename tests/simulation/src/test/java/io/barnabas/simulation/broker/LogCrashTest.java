@@ -40,9 +40,10 @@ import org.junit.jupiter.api.TestFactory;
  * Crashes the log of one follower again and again. A cluster's run has few crashes, so it rarely hits a truncation or a
  * cleaning. -Dsimulation.seeds sets the number of runs.
  */
+@Tag("slow")
 class LogCrashTest {
     private static final long SEEDS = 5 * Long.getLong("simulation.seeds", 200);
-    private static final long FIRST_STAGE_SEEDS = 60;
+    private static final long BASIC_SEEDS = 60;
     private static final int LIVES = 10;
     private static final Uuid TOPIC_ID = new Uuid(1, 2);
     private static final KafkaConfig CONFIG = KafkaConfig.of(Map.of(
@@ -59,13 +60,13 @@ class LogCrashTest {
 
     @TestFactory
     Stream<DynamicTest> shouldRecoverExactlyWhatIsIntact() {
-        return crashes(1, FIRST_STAGE_SEEDS);
+        return crashes(1, BASIC_SEEDS);
     }
 
     @TestFactory
     @Tag("thorough")
     Stream<DynamicTest> shouldRecoverExactlyWhatIsIntactWithMoreSeeds() {
-        return crashes(FIRST_STAGE_SEEDS + 1, SEEDS);
+        return crashes(BASIC_SEEDS + 1, SEEDS);
     }
 
     private static Stream<DynamicTest> crashes(long first, long last) {

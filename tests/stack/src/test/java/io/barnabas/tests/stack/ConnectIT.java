@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connectors in the stack. All tests share one start of it. */
+@Tag("slow")
 class ConnectIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SQL on the topics of a running broker. */
+@Tag("slow")
 class SqlIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final long MINUTE_MS = 60_000;

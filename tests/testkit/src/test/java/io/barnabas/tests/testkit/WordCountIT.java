@@ -25,10 +25,12 @@ import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.Produced;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @WithKafka(topics = {@Topic("lines"), @Topic("counts")})
+@Tag("slow")
 class WordCountIT {
     @Test
     void shouldCountWords(KafkaCluster kafka, @TempDir Path state) {

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The two launchers as processes, the way the scripts start them. */
+@Tag("slow")
 class LaunchersTest {
     private static final long DEADLINE_S = 60;
 

@@ -40,10 +40,12 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the ACLs of znodes with those that Apache Kafka 3.9 sets. */
+@Tag("slow")
 class ZnodeAclsTest {
     private static final String OPEN = "world:anyone:31";
     private static final String SECURE = "sasl:kafka:31,world:anyone:1";

@@ -21,11 +21,13 @@ import java.util.stream.Collectors;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class ZooKeeperTlsTest {
     /** The first handshake loads Netty and TLS in both processes, which is slow on a busy machine. No test waits this out. */
     private static final int LIMIT_MS = 60_000;

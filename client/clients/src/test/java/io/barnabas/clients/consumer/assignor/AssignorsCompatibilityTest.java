@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares our assignors with Kafka's over random histories of groups. The result must not depend on which one leads. */
+@Tag("slow")
 class AssignorsCompatibilityTest {
     private static final int FIRST_GROUPS = 80;
     private static final int GROUPS = 400;

@@ -14,8 +14,10 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SnappyTest {
     private final long seed = Long.getLong("seed", 1);
     private final BufferSupplier buffers = new BufferSupplier(4);

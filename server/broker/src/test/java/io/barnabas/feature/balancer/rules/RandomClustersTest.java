@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules that every plan keeps, on clusters with all kinds of trouble. {@code -Pthorough -Dclusters=N} tries more. */
+@Tag("slow")
 class RandomClustersTest {
     private static final int CLUSTERS = Integer.getInteger("clusters", 1_000);
     private static final int FIRST_CLUSTERS = 200;

@@ -35,6 +35,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the offsets of a live shard, a newly loaded one, one loaded from the compacted log, and a simple model. They must
  * agree after any commits inside and outside transactions: the last effective record of a key wins.
  */
+@Tag("slow")
 class TransactionalOffsetsTest {
     private static final RecordSerde SERDE = new RecordSerde(GroupRecords::newKey, GroupRecords::newValue);
     private static final List<String> GROUPS = List.of("a", "b", "c");

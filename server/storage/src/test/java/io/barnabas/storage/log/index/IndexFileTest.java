@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class IndexFileTest {
      * Against a sorted map: appends, look-ups near and far, truncation, trimming, flushing and reopening, at random.
      */
     @Test
+    @Tag("slow")
     void shouldAnswerAsASortedMapDoes() throws IOException {
         for (long seed = 0; seed < 20; seed++) {
             // Given

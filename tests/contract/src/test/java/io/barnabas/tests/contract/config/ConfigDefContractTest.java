@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -170,6 +171,7 @@ class ConfigDefContractTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReadAndRefuseTheSameWords() {
         List<String> differences = new ArrayList<>();
         for (String word : WORDS) {
@@ -180,6 +182,7 @@ class ConfigDefContractTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReadAndRefuseTheSameNumbers() {
         long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);

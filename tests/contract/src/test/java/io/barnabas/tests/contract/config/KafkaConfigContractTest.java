@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.storage.internals.log.LogConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /** Compares how our KafkaConfig and Apache Kafka's read complete configurations. */
 @ExtendWith(RootLocale.class)
+@Tag("slow")
 class KafkaConfigContractTest {
     /** Each string has the settings other than zookeeper.connect, separated by semicolons. */
     @ParameterizedTest

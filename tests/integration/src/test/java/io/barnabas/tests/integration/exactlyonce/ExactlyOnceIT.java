@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Deos.product=APACHE} runs the test on Apache's brokers. {@code -Deos.seed=N} or {@code random} selects the targets
  * of the faults.
  */
+@Tag("slow")
 class ExactlyOnceIT {
     private static final Product PRODUCT = Product.valueOf(System.getProperty("eos.product", "BARNABAS"));
     private static final boolean VERSION_1 = false;

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prometheus' JMX exporter as an agent in our broker. Many users of Apache Kafka have it. */
+@Tag("slow")
 class JmxExporterIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path AGENT =

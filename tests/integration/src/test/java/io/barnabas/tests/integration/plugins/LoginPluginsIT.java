@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Login plugins in Barnabas, with the checks that only it passes. */
+@Tag("slow")
 class LoginPluginsIT extends LoginPluginChecks {
     @Override
     Product product() {

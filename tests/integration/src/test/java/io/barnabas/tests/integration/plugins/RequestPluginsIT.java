@@ -18,11 +18,13 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks for both products, and what only Barnabas does: time limits, and the console. */
+@Tag("slow")
 class RequestPluginsIT extends RequestPluginChecks {
     private static final String AUTHORIZER = "com.example.plugins.PrefixAuthorizer";
 
