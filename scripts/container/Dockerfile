@@ -12,9 +12,10 @@ RUN apt-get update \
  && rm -rf /var/lib/apt/lists/*
 ADD scripts/distribution/target/barnabas-*.tar.gz /opt/
 COPY scripts/container /opt/container/
-# "-cds" makes the archives that let the JVM start faster.
+# A clone made on Windows may lack the execute bits. "-cds" makes the archives that let the JVM start faster.
 RUN mv /opt/barnabas-* /opt/barnabas \
  && mv /opt/container /opt/barnabas/container \
+ && chmod -R a+x /opt/barnabas/container/install /opt/barnabas/container/run /opt/barnabas/container/bin \
  && useradd --uid 1000 appuser \
  && /opt/barnabas/container/install /opt/barnabas \
  && /opt/barnabas/bin/kafka-run-class.sh -cds \
