@@ -67,8 +67,6 @@
     <publish.phase>none</publish.phase>
     <!-- The profile "coverage" sets it. -->
     <coverage.agent />
-    <!-- The tools that scripts/distribution/list-classes.sh runs. -->
-    <class-lists.tools>all</class-lists.tools>
 
     <!-- The Apache Kafka release that is the contract: message specs at build time, peer in tests. -->
     <kafka.version>3.9.2</kafka.version>
@@ -1059,7 +1057,6 @@
         <tarball.phase>none</tarball.phase>
         <enforcer.phase>none</enforcer.phase>
         <library.phase>none</library.phase>
-        <class-lists.tools>none</class-lists.tools>
       </properties>
       <build>
         <!-- In the usual folder, a later build would take these classes and jars as up to date. -->

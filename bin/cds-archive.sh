@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes the class-data archive of one role from its class list: cds-archive.sh ROLE JAVA ARCHIVE LIBS JAR...
-# Called by kafka-run-class.sh on the first run with a JDK, and at build time. The archive is optional.
+# Called by kafka-run-class.sh on the first run with a JDK. The archive is optional.
 role=$1 java=$2 archive=$3 libs=$4
 lock=$archive.lock
 

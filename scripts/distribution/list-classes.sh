@@ -1,24 +1,24 @@
 #!/usr/bin/env bash
-# Runs each role of the product once and records the classes that it loads: list-classes.sh LIBS all|common|none
+# Runs each role of the product once, and records the classes that it loads in target/class-lists. The profile "class-lists" calls it.
 #
-# It runs ZooKeeper, a broker, a producer and a consumer on loopback, in a temporary folder.
-# "common" runs only the tools of a first session, to save time. The others then start a little more slowly.
-# "none" runs nothing and makes no archives. It takes the lists of the last release, which lack only the classes added since.
-# bin/cds-archive.sh makes start-up archives from LIBS/cds/{zookeeper,broker,registry,tool}.classlist, for any JDK.
-# This is also the first smoke test of a package: the build fails if a role cannot start.
+# It runs ZooKeeper, a broker, the schema registry and the tools on loopback, in a temporary folder.
+# bin/cds-archive.sh makes start-up archives from such lists, for any JDK.
 set -u
-libs=$(cd "$1" && pwd) tools=$2
 base_dir=$(cd "$(dirname "$0")/../.." && pwd)
 bin=$base_dir/bin
+source "$bin/functions.bash"
+lists=$base_dir/scripts/distribution/target/class-lists
 wait_seconds=120
 work=$(mktemp -d "${TMPDIR:-/tmp}/barnabas-classes.XXXXXX")
 # KAFKA_OPTS is split at spaces, so it names the lists relative to this folder.
 cd "$work" || exit 1
 # These may be set for a broker of the user, and name its ports and files.
 unset JMX_PORT CLASSPATH EXTRA_ARGS "${!KAFKA_@}" "${!SCHEMA_REGISTRY_@}"
-export BARNABAS_NO_CDS=1 LOG_DIR=$work/logs
-mkdir -p "$libs/cds" "$LOG_DIR"
-rm -f "$libs"/cds/*
+export LOG_DIR=$work/logs
+# With -Xshare, the start script uses no archive of ours. The JVM would not list all that it finds there.
+record="-Xshare:auto -XX:DumpLoadedClassList"
+rm -rf "$lists"
+mkdir -p "$lists" "$LOG_DIR"
 
 zookeeper_pid=""
 broker_pid=""
@@ -29,25 +29,18 @@ finish() {
 }
 trap finish EXIT
 
-if [ "$tools" = none ]; then
-  tar xzmf "$base_dir/scripts/distribution/class-lists.tar.gz" --no-same-owner -C "$libs/cds" {zookeeper,broker,registry,tool}.classlist
-  exit
-fi
-
 fail() {
   echo "list-classes: $1" >&2
   for log in "$work"/*.out; do [ -s "$log" ] && { echo "--- ${log##*/}" >&2; tail -n 20 "$log" >&2; }; done
   exit 1
 }
 
-listens() { (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
-
 # free_port N: prints a port whose remainder by 4 is N. A port looks free until its server starts, so two could get the same one.
 free_port() {
   local port
   for _ in {1..50}; do
     port=$((20000 + RANDOM % 3000 * 4 + $1))
-    listens "$port" || { echo "$port"; return; }
+    listens 127.0.0.1 "$port" || { echo "$port"; return; }
   done
   return 1
 }
@@ -55,10 +48,10 @@ free_port() {
 # wait_for PORT PID NAME: waits until the port is open. The wait ends early if the process exits.
 wait_for() {
   local deadline=$((SECONDS + wait_seconds))
-  until listens "$1"; do
+  until listens 127.0.0.1 "$1"; do
     kill -0 "$2" 2>/dev/null || fail "$3 ended before it listened on port $1"
     [ $SECONDS -lt $deadline ] || fail "$3 did not listen on port $1 within $wait_seconds s"
-    read -rt 0.1 <> <(:) || :
+    pause 0.1
   done
 }
 
@@ -69,16 +62,16 @@ printf 'broker.id=0\nlisteners=PLAINTEXT://127.0.0.1:%s\nlog.dirs=%s\nzookeeper.
 
 printf 'listeners=http://127.0.0.1:%s\nkafkastore.bootstrap.servers=127.0.0.1:%s\n' "$registry_port" "$broker_port" > "$work/registry.properties"
 
-KAFKA_OPTS="-XX:DumpLoadedClassList=zookeeper.classlist" \
+KAFKA_OPTS="$record=zookeeper.classlist" \
   "$bin/zookeeper-server-start.sh" "$work/zookeeper.properties" > "$work/zookeeper.out" 2>&1 &
 zookeeper_pid=$!
 wait_for "$zookeeper_port" $zookeeper_pid ZooKeeper
-KAFKA_OPTS="-XX:DumpLoadedClassList=broker.classlist" \
+KAFKA_OPTS="$record=broker.classlist" \
   "$bin/kafka-server-start.sh" "$work/server.properties" > "$work/broker.out" 2>&1 &
 broker_pid=$!
 wait_for "$broker_port" $broker_pid "The broker"
 
-KAFKA_OPTS="-XX:DumpLoadedClassList=registry.classlist" \
+KAFKA_OPTS="$record=registry.classlist" \
   "$bin/schema-registry-start.sh" "$work/registry.properties" > "$work/registry.out" 2>&1 &
 registry_pid=$!
 
@@ -100,7 +93,7 @@ metrics() (
 tool_runs=0
 run() {
   tool_runs=$((tool_runs + 1))
-  KAFKA_OPTS="-XX:DumpLoadedClassList=tool-$tool_runs.classlist" \
+  KAFKA_OPTS="$record=tool-$tool_runs.classlist" \
     timeout $wait_seconds "$bin/$1" "${@:2}" > "$work/tool-$tool_runs.out" 2>&1 || fail "$1 ${*:2} failed"
 }
 run_tool() { run "$1" --bootstrap-server "127.0.0.1:$broker_port" "${@:2}"; }
@@ -120,43 +113,41 @@ wait_for "$registry_port" $registry_pid "The schema registry"
 register || fail "the schema registry does not register a schema"
 run_tool kafka-consumer-groups.sh --list
 run_tool kafka-consumer-groups.sh --describe --group classes
-if [ "$tools" = all ]; then
-  run_tool kafka-consumer-groups.sh --reset-offsets --group classes --all-topics --to-earliest --execute
-  run_tool kafka-consumer-groups.sh --list --state
-  run_tool kafka-consumer-groups.sh --delete --group classes
-  run_tool kafka-get-offsets.sh --topic classes
-  run_tool kafka-broker-api-versions.sh
-  run_tool kafka-log-dirs.sh --describe --topic-list classes
-  run_tool kafka-configs.sh --describe --entity-type topics --entity-name classes
-  run kafka-cluster.sh cluster-id --bootstrap-server "127.0.0.1:$broker_port"
-  run kafka-features.sh --bootstrap-server "127.0.0.1:$broker_port" describe
-  run_tool kafka-doctor.sh --round-trip --zookeeper "127.0.0.1:$zookeeper_port"
-  printf '{"partitions":[{"topic":"classes","partition":0,"offset":0}]}' > "$work/offsets.json"
-  run_tool kafka-reassign-partitions.sh --list
-  run_tool kafka-balance.sh --status
-  run_tool kafka-clients.sh
-  run_tool kafka-encryption.sh --status
-  run_tool kafka-erase.sh --topic classes --key classes
-  run_tool kafka-leader-election.sh --election-type preferred --all-topic-partitions
-  run_tool kafka-delete-records.sh --offset-json-file "$work/offsets.json"
-  run kafka-producer-perf-test.sh --topic classes --num-records 100 --record-size 10 --throughput -1 \
-    --producer-props "bootstrap.servers=127.0.0.1:$broker_port"
-  run kafka-producer-perf-test.sh --topic classes --num-records 10 --record-size 10 --throughput -1 \
-    --transaction-duration-ms 1000 --producer-props "bootstrap.servers=127.0.0.1:$broker_port"
-  run_tool kafka-transactions.sh list
-  run_tool kafka-transactions.sh describe --transactional-id performance-producer-default-transactional-id
-  run_tool kafka-transactions.sh describe-producers --topic classes --partition 0
-  run_tool kafka-transactions.sh find-hanging --broker-id 0
-  run_tool kafka-consumer-perf-test.sh --topic classes --messages 100
-  run kafka-e2e-latency.sh "127.0.0.1:$broker_port" classes 10 all 10
-  run_tool kafka-verifiable-producer.sh --topic classes --max-messages 10
-  run_tool kafka-verifiable-consumer.sh --topic classes --group-id verifiable --max-messages 10
-  for segment in "$work"/data/classes-0/*.log; do
-    run kafka-dump-log.sh --print-data-log --files "$segment"
-  done
-fi
+run_tool kafka-consumer-groups.sh --reset-offsets --group classes --all-topics --to-earliest --execute
+run_tool kafka-consumer-groups.sh --list --state
+run_tool kafka-consumer-groups.sh --delete --group classes
+run_tool kafka-get-offsets.sh --topic classes
+run_tool kafka-broker-api-versions.sh
+run_tool kafka-log-dirs.sh --describe --topic-list classes
+run_tool kafka-configs.sh --describe --entity-type topics --entity-name classes
+run kafka-cluster.sh cluster-id --bootstrap-server "127.0.0.1:$broker_port"
+run kafka-features.sh --bootstrap-server "127.0.0.1:$broker_port" describe
+run_tool kafka-doctor.sh --round-trip --zookeeper "127.0.0.1:$zookeeper_port"
+printf '{"partitions":[{"topic":"classes","partition":0,"offset":0}]}' > "$work/offsets.json"
+run_tool kafka-reassign-partitions.sh --list
+run_tool kafka-balance.sh --status
+run_tool kafka-clients.sh
+run_tool kafka-encryption.sh --status
+run_tool kafka-erase.sh --topic classes --key classes
+run_tool kafka-leader-election.sh --election-type preferred --all-topic-partitions
+run_tool kafka-delete-records.sh --offset-json-file "$work/offsets.json"
+run kafka-producer-perf-test.sh --topic classes --num-records 100 --record-size 10 --throughput -1 \
+  --producer-props "bootstrap.servers=127.0.0.1:$broker_port"
+run kafka-producer-perf-test.sh --topic classes --num-records 10 --record-size 10 --throughput -1 \
+  --transaction-duration-ms 1000 --producer-props "bootstrap.servers=127.0.0.1:$broker_port"
+run_tool kafka-transactions.sh list
+run_tool kafka-transactions.sh describe --transactional-id performance-producer-default-transactional-id
+run_tool kafka-transactions.sh describe-producers --topic classes --partition 0
+run_tool kafka-transactions.sh find-hanging --broker-id 0
+run_tool kafka-consumer-perf-test.sh --topic classes --messages 100
+run kafka-e2e-latency.sh "127.0.0.1:$broker_port" classes 10 all 10
+run_tool kafka-verifiable-producer.sh --topic classes --max-messages 10
+run_tool kafka-verifiable-consumer.sh --topic classes --group-id verifiable --max-messages 10
+for segment in "$work"/data/classes-0/*.log; do
+  run kafka-dump-log.sh --print-data-log --files "$segment"
+done
 # Also runs a command that fails. Its error message loads the logging classes, which a successful command never needs.
-KAFKA_OPTS="-XX:DumpLoadedClassList=tool-mistake.classlist" \
+KAFKA_OPTS="$record=tool-mistake.classlist" \
   timeout $wait_seconds "$bin/kafka-topics.sh" --bootstrap-server "127.0.0.1:$broker_port" --create --topic classes > "$work/mistake.out" 2>&1
 run_tool kafka-topics.sh --delete --topic classes
 # Newer JDKs number the classes of each list, and the numbers would collide. Only classes of other loaders need them.
@@ -167,11 +158,5 @@ kill $registry_pid && wait $registry_pid; registry_pid=
 kill $broker_pid && wait $broker_pid; broker_pid=
 kill $zookeeper_pid && wait $zookeeper_pid; zookeeper_pid=
 for role in zookeeper broker registry tool; do
-  [ -s $role.classlist ] && mv $role.classlist "$libs/cds" || fail "no class list of the role $role was written"
+  [ -s $role.classlist ] && mv $role.classlist "$lists" || fail "no class list of the role $role was written"
 done
-
-# No two runs record the same lists. So scripts/release supplies fixed ones.
-[ -z "${BARNABAS_CLASS_LISTS-}" ] || cp "$BARNABAS_CLASS_LISTS"/*.classlist "$libs/cds" || fail "the given lists cannot be copied"
-
-# Makes the archives for the JDK of the build, so that even the first command starts fast. Other JDKs get theirs on demand.
-"$bin/kafka-run-class.sh" -cds > "$work/cds.out" 2>&1 || fail "the class-data archives cannot be made"

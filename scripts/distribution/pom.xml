@@ -91,7 +91,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- After an upgrade of a dependency, its old jar would stay on the class path. -->
+            <!-- After an upgrade of a dependency, its old jar would stay on the class path, and in the class-data archives. -->
             <id>remove-old-libs</id>
             <phase>prepare-package</phase>
             <goals>
@@ -104,6 +104,7 @@
                   <directory>${project.build.directory}/libs</directory>
                   <includes>
                     <include>**/*.jar</include>
+                    <include>cds/**</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -213,61 +214,77 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
+        <!-- Ant needs no shell, so these steps run on every system. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>write-commit-id</id>
+            <id>complete-libs</id>
             <phase>package</phase>
             <goals>
-              <goal>exec</goal>
+              <goal>run</goal>
             </goals>
             <configuration>
-              <executable>${project.basedir}/write-commit-id.sh</executable>
-              <arguments>
-                <argument>${project.build.directory}/libs</argument>
-              </arguments>
+              <target>
+                <property name="libs.folder" location="${project.build.directory}/libs"/>
+
+                <!--
+                  The commit is not in a jar, because Maven would then compile all dependent modules again after each commit.
+                  Git is optional. It must not find another repository around sources that were unpacked from an archive.
+                -->
+                <exec executable="git" failifexecutionfails="false" discardError="true" outputproperty="git.output" resultproperty="git.status">
+                  <arg value="--git-dir=${project.basedir}/../../.git"/>
+                  <arg line="rev-parse --short=16 HEAD"/>
+                </exec>
+                <condition property="git.commit" value="${git.output}" else="unknown">
+                  <equals arg1="${git.status}" arg2="0"/>
+                </condition>
+                <echo file="${libs.folder}/commit-id" message="${git.commit}"/>
+
+                <!-- The start scripts put the jars that jars.txt does not name last on the class path. -->
+                <macrodef name="list-jars">
+                  <attribute name="folder"/>
+                  <sequential>
+                    <local name="names"/>
+                    <pathconvert property="names" pathsep="${line.separator}">
+                      <sort>
+                        <fileset dir="@{folder}" includes="*.jar"/>
+                      </sort>
+                      <flattenmapper/>
+                    </pathconvert>
+                    <echo file="@{folder}/jars.txt" message="${names}"/>
+                  </sequential>
+                </macrodef>
+                <list-jars folder="${libs.folder}"/>
+                <list-jars folder="${libs.folder}/schemas"/>
+                <fixcrlf srcdir="${libs.folder}" includes="commit-id,**/jars.txt" eol="lf"/>
+
+                <!-- Last, because the quickstart takes these lists as the sign of a finished build. -->
+                <untar src="class-lists.tar.gz" compression="gzip" dest="${libs.folder}/cds">
+                  <patternset includes="*.classlist"/>
+                </untar>
+              </target>
             </configuration>
           </execution>
           <execution>
-            <id>list-jars</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${project.basedir}/list-jars.sh</executable>
-              <arguments>
-                <argument>${project.build.directory}/libs</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Which classes each role loads, seen by running it once: what cds-archive.sh makes its archives of. -->
-            <id>list-classes</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${project.basedir}/list-classes.sh</executable>
-              <arguments>
-                <argument>${project.build.directory}/libs</argument>
-                <argument>${class-lists.tools}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>stage-scripts</id>
+            <!-- A file for each command. The filters drop all its lines, and add those of short-name.sh. -->
+            <id>short-names</id>
             <phase>${tarball.phase}</phase>
             <goals>
-              <goal>exec</goal>
+              <goal>run</goal>
             </goals>
             <configuration>
-              <executable>${project.basedir}/stage-scripts.sh</executable>
-              <arguments>
-                <argument>${project.build.directory}/bin</argument>
-              </arguments>
+              <target>
+                <delete dir="${project.build.directory}/short-names" quiet="true"/>
+                <copy todir="${project.build.directory}/short-names">
+                  <fileset dir="../../bin" includes="*.sh" excludes="completion.sh"/>
+                  <globmapper from="*.sh" to="*"/>
+                  <filterchain>
+                    <linecontainsregexp negate="true"/>
+                    <concatfilter append="short-name.sh"/>
+                  </filterchain>
+                </copy>
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -341,12 +358,69 @@
   </build>
 
   <profiles>
+    <!-- Otherwise the first processes of the integration tests would make the class-data archives, and start slowly meanwhile. -->
+    <profile>
+      <id>archives</id>
+      <activation>
+        <os>
+          <family>unix</family>
+        </os>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>make-archives</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/../../bin/kafka-run-class.sh</executable>
+                  <commandlineArgs>-cds</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Records new class lists for scripts/release. The build itself still uses the committed ones. -->
+    <profile>
+      <id>class-lists</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>list-classes</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <!-- Also with the profile "prebuilt". -->
+                  <skip>false</skip>
+                  <executable>${project.basedir}/list-classes.sh</executable>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Keeps the jars, the class-data archives and the tarball of the previous build. See the root pom. -->
     <profile>
       <id>prebuilt</id>
       <properties>
         <maven.clean.skip>true</maven.clean.skip>
         <mdep.skip>true</mdep.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
         <exec.skip>true</exec.skip>
         <sbom.phase>none</sbom.phase>
         <tarball.phase>none</tarball.phase>

@@ -4,6 +4,8 @@
 set -euo pipefail
 shopt -s nullglob
 version=$1
+# macOS has only shasum.
+checksum=$(command -v sha1sum || echo shasum)
 for module in client/protocol client/clients server/testkit; do
   target=$(dirname "$0")/../../$module/target
   artifact=barnabas-${module#*/}
@@ -12,6 +14,6 @@ for module in client/protocol client/clients server/testkit; do
   cp "$target/published.pom" "$folder/$artifact-$version.pom"
   cp "$target/$artifact-$version.jar" "$target/$artifact-$version"-{sources,javadoc}.ja[r] "$folder"
   for file in "$folder"/*.{pom,jar}; do
-    sha1sum < "$file" | cut -d ' ' -f 1 > "$file.sha1"
+    "$checksum" < "$file" | cut -d ' ' -f 1 > "$file.sha1"
   done
 done

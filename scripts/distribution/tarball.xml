@@ -5,15 +5,25 @@
     <format>tar.gz</format>
   </formats>
   <baseDirectory>barnabas-${project.version}</baseDirectory>
+  <!-- Every set names its modes. Windows has none, and WSL shows the files of Windows as executable. -->
   <fileSets>
     <fileSet>
-      <directory>${project.build.directory}/bin</directory>
+      <directory>${project.basedir}/../../bin</directory>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/short-names</directory>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/../../config</directory>
       <outputDirectory>config</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/../..</directory>
@@ -32,6 +42,8 @@
         <exclude>client/examples/*/target/</exclude>
         <exclude>client/examples/*/__pycache__/</exclude>
       </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/..</directory>
@@ -41,6 +53,7 @@
         <include>drill-failover</include>
       </includes>
       <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}</directory>
@@ -48,6 +61,8 @@
       <includes>
         <include>sbom.cdx.json</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.basedir}/sbom/target</directory>
@@ -55,6 +70,8 @@
       <includes>
         <include>*/sbom.cdx.json</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/libs</directory>
@@ -65,6 +82,8 @@
         <include>commit-id</include>
         <include>cds/*.classlist</include>
       </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
 </assembly>

@@ -133,6 +133,7 @@
                   <fileset dir="${project.basedir}/../../docs/licenses"/>
                   <fileset dir="${broker.licences}"/>
                 </copy>
+                <untar src="../../scripts/distribution/class-lists.tar.gz" compression="gzip" dest="${project.build.directory}/committed"/>
               </target>
             </configuration>
           </execution>
@@ -143,8 +144,8 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Starts a cluster to see which classes that takes. So it also checks that the jar is complete. -->
-            <id>list-startup-classes</id>
+            <!-- Packs the classes of the committed list into one file, for a fast first start. -->
+            <id>pack-startup-classes</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>exec</goal>
@@ -156,6 +157,7 @@
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>io.barnabas.testkit.isolation.BrokerClassLoader</argument>
                 <argument>${project.build.outputDirectory}</argument>
+                <argument>${project.build.directory}/committed/testkit.classes</argument>
               </arguments>
             </configuration>
           </execution>
@@ -163,4 +165,29 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Also starts a cluster, and records a new class list for scripts/release. -->
+    <profile>
+      <id>class-lists</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>pack-startup-classes</id>
+                <configuration>
+                  <arguments combine.children="append">
+                    <argument>${project.build.directory}/testkit.classes</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

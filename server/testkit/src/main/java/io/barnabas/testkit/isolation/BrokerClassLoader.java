@@ -29,7 +29,6 @@ public final class BrokerClassLoader extends ClassLoader {
     private static final String CLASS_SUFFIX = ".classdata";
 
     private static final String TEST_KIT = "io.barnabas.testkit.";
-    private static final String CLASS_LIST = "testkit.classes";
     private static final String RUNTIME = TEST_KIT + "runtime.";
 
     static {
@@ -65,20 +64,20 @@ public final class BrokerClassLoader extends ClassLoader {
     /**
      * Writes the file that makes the first start fast. The build calls this.
      *
-     * @param args the folder of classes that becomes the jar
+     * @param args the folder of classes that becomes the jar, the class list, and optionally a file in which to record
+     *     a new list
      */
     public static void main(String[] args) throws IOException {
-        try (ClusterRuntime cluster = newCluster()) {
-            cluster.start(1, Map.of());
-            cluster.createTopic("startup", 1, 1, Map.of());
-        }
         BrokerClassLoader loader = Holder.INSTANCE;
-        Files.write(Path.of(args[0]).resolveSibling(CLASS_LIST), List.copyOf(loader.loaded));
-        // No two runs load the same classes, so scripts/release supplies a list. It may name classes that are gone.
-        String given = System.getenv("BARNABAS_CLASS_LISTS");
-        List<String> names = Files.readAllLines(
-                        given == null ? Path.of(args[0]).resolveSibling(CLASS_LIST) : Path.of(given, CLASS_LIST))
-                .stream()
+        if (args.length > 2) {
+            try (ClusterRuntime cluster = newCluster()) {
+                cluster.start(1, Map.of());
+                cluster.createTopic("startup", 1, 1, Map.of());
+            }
+            Files.write(Path.of(args[2]), List.copyOf(loader.loaded));
+        }
+        // The list may name classes that are gone.
+        List<String> names = Files.readAllLines(Path.of(args[1])).stream()
                 .filter(name -> loader.read(fileOf(name)) != null)
                 .toList();
         Path folder = Path.of(args[0], FOLDER);

@@ -28,7 +28,7 @@ final class StartupClasses {
 
     private StartupClasses() {}
 
-    /** @param file null if there is none. The build creates it with the first cluster */
+    /** @param file null until the build has created it */
     static StartupClasses read(InputStream file) throws IOException {
         StartupClasses classes = new StartupClasses();
         if (file != null) {

@@ -97,6 +97,13 @@ class TarballIT {
     }
 
     @Test
+    void shouldRunACommandWithoutItsExtension() {
+        assertEquals(
+                run(top, "env", "BARNABAS_NO_CDS=1", "bin/kafka-topics.sh", "--version"),
+                run(top, "env", "BARNABAS_NO_CDS=1", "bin/kafka-topics", "--version"));
+    }
+
+    @Test
     void shouldListTheLicenceOfExactlyTheBundledArtifacts() throws IOException {
         // Given
         List<Path> jars = new ArrayList<>(files(top, ".jar"));

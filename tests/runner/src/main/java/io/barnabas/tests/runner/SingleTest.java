@@ -109,8 +109,7 @@ public final class SingleTest {
                 "-Dmaven.test.failure.ignore=false",
                 "-Dmaven.test.redirectTestOutputToFile=false",
                 "-Dsurefire.failIfNoSpecifiedTests=false",
-                "-Dfailsafe.failIfNoSpecifiedTests=false",
-                "-Dclass-lists.tools=common"));
+                "-Dfailsafe.failIfNoSpecifiedTests=false"));
         // The tests of both stages run, unless a profile selects those with its own tag.
         if (options.stream().noneMatch(option -> option.matches("-P.*(soak|rolls|comparison|plugins|vault).*"))) {
             command.addAll(List.of("-Dtests.only=", "-Dtests.without=${tests.optional}"));
