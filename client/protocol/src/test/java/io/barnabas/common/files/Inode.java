@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -69,8 +70,9 @@ public final class Inode {
         }
     }
 
-    Inode(boolean isDirectory) {
-        this.children = isDirectory ? new TreeMap<>() : null;
+    /** @param names compares the names in a directory; null for their natural order */
+    Inode(boolean isDirectory, Comparator<? super String> names) {
+        this.children = isDirectory ? new TreeMap<>(names) : null;
     }
 
     /** The entries of a directory. */

@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.attribute.FileStoreAttributeView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
@@ -34,7 +35,7 @@ public final class SimVolume extends FileStore {
     private final List<Runnable> journal = new ArrayList<>();
 
     private final Set<Inode> dirty = new LinkedHashSet<>();
-    private final Inode root = new Inode(true);
+    private final Inode root;
     private long committed;
     private long changes;
     private long usableBytes = TOTAL_BYTES;
@@ -73,7 +74,17 @@ public final class SimVolume extends FileStore {
 
     /** @param time gives files their modification times */
     public SimVolume(Time time) {
+        this(time, null);
+    }
+
+    private SimVolume(Time time, Comparator<String> names) {
         this.time = time;
+        this.root = new Inode(true, names);
+    }
+
+    /** Creates a volume that keeps the spelling of a name, but finds it in any case, as those of macOS and Windows do. */
+    public static SimVolume ignoringCase(Time time) {
+        return new SimVolume(time, String.CASE_INSENSITIVE_ORDER);
     }
 
     public void setListener(Listener newListener) {
@@ -239,7 +250,7 @@ public final class SimVolume extends FileStore {
         if (usableBytes == 0) {
             throw noSpace();
         }
-        Inode created = new Inode(isDirectory);
+        Inode created = new Inode(isDirectory, root.children.comparator());
         created.modifiedMs = time.milliseconds();
         journal.add(link(parent, path, created));
         stepListener.run();

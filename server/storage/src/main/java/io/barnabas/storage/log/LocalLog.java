@@ -353,7 +353,7 @@ final class LocalLog {
     void renameDir(String newName, PlatformFiles.Change closeFiles) throws IOException {
         Path target = directory.resolveSibling(newName);
         synchronized (directoryLock) {
-            PlatformFiles.renameInUse(directory, target, closeFiles);
+            logDir().takeName(newName, () -> PlatformFiles.renameInUse(directory, target, closeFiles));
             directory = target;
         }
         for (LogSegment segment : segments.all()) {

@@ -7,6 +7,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.FileDescriptors;
 import io.barnabas.storage.space.NoSpace;
@@ -59,6 +60,7 @@ public final class LogDir implements AutoCloseable {
     }
 
     private final Path path;
+    private final Object namesLock = new Object();
     private final DiskSpace space;
     private final DiskThreads threads;
     private final DiskReaders readers;
@@ -276,6 +278,35 @@ public final class LogDir implements AutoCloseable {
     public boolean isOnlyFileMissing(Path logDirectory, IOException failure) {
         return PlatformFiles.isMissing(failure)
                 && (Files.isDirectory(logDirectory) || Files.exists(path.resolve(LOCK_FILE)));
+    }
+
+    /**
+     * Creates or renames the folder of a log, unless another topic has its name. No other log takes a name in between.
+     *
+     * @throws NameCollisionException as {@link #checkName}
+     */
+    public void takeName(String name, PlatformFiles.Change change) throws IOException {
+        synchronized (namesLock) {
+            checkName(name);
+            change.run();
+        }
+    }
+
+    /**
+     * Checks that a name does not lead to the folder of another topic. It asks the disk, because that log may not be loaded, and may have
+     * no topic id.
+     *
+     * @throws NameCollisionException if the disk ignores case, and has the name in another spelling
+     */
+    public void checkName(String name) throws IOException {
+        if (Files.exists(path.resolve(name))) {
+            List<String> spellings = LogFileNames.list(path).stream()
+                    .filter(name::equalsIgnoreCase)
+                    .toList();
+            if (!spellings.isEmpty() && !spellings.contains(name)) {
+                throw new NameCollisionException(name, path.resolve(spellings.get(0)));
+            }
+        }
     }
 
     /** Records that the directory of a log was renamed for its deletion. */

@@ -80,6 +80,8 @@ final class FutureLogs {
         LogConfig config = present.config();
         keys.prepare(tp, config);
         try {
+            // Otherwise the move would fail only at its end.
+            dir.checkName(LogFileNames.directoryName(tp));
             deleteLeftOvers(tp);
             Files.createDirectories(directory);
             UnifiedLog log = opener.open(dir, tp, directory, config);

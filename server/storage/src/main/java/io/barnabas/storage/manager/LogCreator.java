@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.storage.log.DiskFullException;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.NameCollisionException;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.space.FileDescriptors;
@@ -32,6 +33,7 @@ final class LogCreator {
     private final Map<TopicPartition, LogDir> inProgress = new ConcurrentHashMap<>();
     private volatile boolean refusedLogs;
     private volatile boolean logsWaitForDescriptors;
+    private volatile boolean logsWaitForNames;
 
     LogCreator(
             LogDirs dirs,
@@ -64,7 +66,7 @@ final class LogCreator {
             }
             dirs.checkpoints(dir).forget(tp);
             cleaning.forget(tp, dir);
-            Files.createDirectories(directory);
+            dir.takeName(LogFileNames.directoryName(tp), () -> Files.createDirectories(directory));
             UnifiedLog log = opener.open(dir, tp, directory, config);
             LOG.info(
                     "Created log for partition {} in {} with properties {}",
@@ -72,6 +74,9 @@ final class LogCreator {
                     directory,
                     log.config().overrides());
             return log;
+        } catch (NameCollisionException e) {
+            logsWaitForNames = true;
+            throw e;
         } catch (IOException e) {
             refusedLogs = true;
             if (NoSpace.lacksDescriptors(e)) {
@@ -106,6 +111,13 @@ final class LogCreator {
     void onFreeSpace() {
         if (refusedLogs) {
             refusedLogs = false;
+            requestRoles.run();
+        }
+    }
+
+    void onDeletion() {
+        if (logsWaitForNames) {
+            logsWaitForNames = false;
             requestRoles.run();
         }
     }

@@ -74,7 +74,6 @@ public final class LogManager implements AutoCloseable {
     private final Timer flushes = new Timer();
     private volatile Consumer<LogDir> logDirFailureListener = dir -> {};
     private volatile Consumer<TopicPartition> settledListener = tp -> {};
-
     private volatile Runnable freeSpaceListener = () -> {};
     private boolean isShutDown;
     private volatile LogCleaning cleaning = LogCleaning.NONE;
@@ -401,6 +400,7 @@ public final class LogManager implements AutoCloseable {
             deleter.schedule(log);
             cleaning.forget(tp, log.logDir());
         }
+        creator.onDeletion();
         return Optional.ofNullable(log);
     }
 

@@ -101,6 +101,7 @@ public final class SetAsideLogs {
         StrayDir stray = kept.stray();
         TopicPartition tp = kept.partition();
         LogDir dir = dirOf(stray);
+        dir.checkName(LogFileNames.directoryName(tp));
         long start = kept.note().startOffset();
         LogLoader loader = new LogLoader(
                 contexts.apply(dir, tp),
