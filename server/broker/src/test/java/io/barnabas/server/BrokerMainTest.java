@@ -11,10 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The private folders of systemd are Unix paths")
 class BrokerMainTest {
     @ParameterizedTest
     @CsvSource(
@@ -40,6 +43,8 @@ class BrokerMainTest {
         Path logs = Files.createSymbolicLink(dir.resolve("data"), tmp).resolve("kafka");
 
         assertEquals(List.of(logs + " (log.dirs)"), refused(tmp.toString(), "log.dirs=" + logs));
+        Path detour = dir.resolve("missing/../data/kafka");
+        assertEquals(List.of(detour + " (log.dirs)"), refused(tmp.toString(), "log.dirs=" + detour));
     }
 
     private static List<String> refused(String folders, String... lines) {

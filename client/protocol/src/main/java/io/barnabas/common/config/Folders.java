@@ -18,9 +18,11 @@ public final class Folders {
             return path.toRealPath();
         } catch (IOException e) {
             Path parent = path.getParent();
-            return parent == null
+            Path resolved = parent == null
                     ? path
                     : withoutLinks(parent).resolve(path.getFileName()).normalize();
+            // After a missing folder, ".." can lead back to a link.
+            return resolved.equals(path) ? path : withoutLinks(resolved);
         }
     }
 }
