@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -49,8 +50,8 @@ class DevelopmentServerTest {
 
     @Test
     void shouldNameThePortOfZooKeeperThatIsTaken(@TempDir Path data) throws IOException {
-        // Given
-        try (ServerSocket taken = new ServerSocket(0)) {
+        // Given ZooKeeper's own address, which macOS would grant beside a wildcard address
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
             Options options = parsed("--data", data.toString(), "--zookeeper-port", port);
 

@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.MetadataRequestData;
@@ -9,6 +10,7 @@ import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.message.SaslAuthenticateRequestData;
 import io.barnabas.common.message.SaslHandshakeRequestData;
 import io.barnabas.common.message.ShareFetchResponseData;
+import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -49,12 +52,16 @@ final class TestSocketServer implements AutoCloseable {
     /** With room for clients that connect faster than they are accepted. The kernel would make them wait for a second. */
     private static final SocketOptions SOCKETS = new SocketOptions(100 * 1024, 100 * 1024, 4096);
 
+    /** macOS limits every backlog to 128, and resets further connections. */
+    private static final int MAX_UNACCEPTED = 100;
+
     private static final long SWEEP_INTERVAL_MS = 50;
 
     final SocketServer server;
     final CommonHeap heap;
     private final ConnectionQuotas connections;
     private final MemoryPools memory;
+    private final AtomicLong connects = new AtomicLong();
 
     private TestSocketServer(Builder builder) {
         this.heap = CommonHeap.of(builder.maxHeapBytes);
@@ -120,6 +127,9 @@ final class TestSocketServer implements AutoCloseable {
     }
 
     TestClient connect() {
+        long number = connects.incrementAndGet();
+        Meter accepted = server.metrics().ofListener("PLAINTEXT").accepted;
+        Await.until("room in the backlog", () -> number - accepted.count() < MAX_UNACCEPTED);
         return new TestClient(port());
     }
 
