@@ -11,6 +11,8 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +24,7 @@ class ServerPropertiesCheckTest {
     private Path file(String text) throws IOException {
         return Files.writeString(
                 dir.resolve("zookeeper.properties"),
-                text.replace("DIR", dir.resolve("data").toString()));
+                text.replace("DIR", dir.resolve("data").toString()).replace('\\', '/'));
     }
 
     private String mistake(String text) throws IOException {
@@ -30,7 +32,7 @@ class ServerPropertiesCheckTest {
         String message = assertThrows(QuorumPeerMain.MistakeException.class, () -> ServerPropertiesCheck.check(file))
                 .getMessage();
         assertEquals(1, message.lines().count(), message);
-        return message.replace(dir.toString(), "D");
+        return message.replace('\\', '/').replace(dir.toString().replace('\\', '/'), "D");
     }
 
     @Test
@@ -70,6 +72,7 @@ class ServerPropertiesCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dataDir", "dataLogDir"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The private folders of systemd are Unix paths")
     void shouldRefuseDataInAPrivateTemporaryFolder(String key) throws IOException {
         Path file = file("clientPort=0\ndataDir=DIR\n  " + key + " : DIR-tmp/zookeeper \n");
         PrivateTmp tmp = new PrivateTmp(dir + "/data-tmp");

@@ -50,6 +50,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command with a server that has SASL. Each test has one chroot for the old cluster, and one for the new. */
@@ -129,7 +130,9 @@ class BackupCommandTest {
         restore(0, false, "--execute");
 
         // Then
-        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)));
+        if (!OS.WINDOWS.isCurrentOs()) {
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)));
+        }
         assertArrayEquals(large, client.getData().forPath(fresh + "/config/users/bob"));
         assertEquals(List.of(BROKERS), client.getACL().forPath(fresh + "/config/users/bob"));
         assertEquals(List.of(), client.getChildren().forPath(fresh + "/config/changes"));

@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the settings of containers whose variables are those of real compose files. A case is a text file: variables, files and
  * folders of the container, and then the settings that these must lead to. {@code $ROOT} is the folder of the container.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Containers have Unix paths and permissions")
 class ConfigureContainerTest {
     private static final String EXPECTED = "--- ";
     private static final String CHARTS_FILE = "/opt/bitnami/kafka/config/server.properties";

@@ -54,6 +54,7 @@ import java.util.function.Supplier;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 
 @Tag("slow")
 class KRaftExportCommandTest extends FixtureTest {
@@ -303,7 +304,9 @@ class KRaftExportCommandTest extends FixtureTest {
 
         assertFalse(output.contains("hunter2") || output.contains("k3y") || output.contains("t0ken"), output);
         assertExported(true, MetadataRecords.config(MetadataRecords.BROKER_RESOURCE, "1", SECRET_KEY, "hunter2"));
-        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(snapshot())));
+        if (!OS.WINDOWS.isCurrentOs()) {
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(snapshot())));
+        }
     }
 
     @Test

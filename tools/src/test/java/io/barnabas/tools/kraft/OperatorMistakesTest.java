@@ -36,7 +36,7 @@ class OperatorMistakesTest extends FixtureTest {
 
     @Test
     void shouldNameTheLogsOfAForgottenDirectoryThatAreNotInSync() throws Exception {
-        cluster.settings(2, "log.dirs=" + cluster.logDir(2, 0).toString().replace('\\', '/'));
+        cluster.settings(2, "log.dirs=" + cluster.logDir(2, 0));
         assertSays(cluster.broker(2).succeeded(), "Check that log.dirs names all directories: t-1");
     }
 

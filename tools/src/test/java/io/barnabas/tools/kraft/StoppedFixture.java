@@ -30,6 +30,7 @@ import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Proxy;
@@ -158,8 +159,10 @@ final class StoppedFixture {
         List<String> lines = new ArrayList<>(List.of(
                 "broker.id=" + broker,
                 "zookeeper.connect=" + connect(),
-                "log.dirs=" + (logDir(broker, 0) + "," + logDir(broker, 1)).replace('\\', '/')));
+                "log.dirs=" + logDir(broker, 0) + "," + logDir(broker, 1)));
         lines.addAll(List.of(further));
+        // In a properties file, the separator of Windows would begin an escape.
+        lines.replaceAll(line -> line.replace(File.separatorChar, '/'));
         return Files.write(settingsDir.resolve(broker + ".properties"), lines).toString();
     }
 

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ConfigProvidersTest {
@@ -82,6 +84,7 @@ class ConfigProvidersTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
     void shouldNotLeaveTheAllowedPathsThroughTheParentOfALink() throws IOException {
         Path allowed = Files.createDirectory(dir.resolve("allowed"));
         Files.createSymbolicLink(allowed.resolve("link"), Files.createDirectory(dir.resolve("other")));

@@ -17,6 +17,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeyFileTest {
@@ -53,7 +55,9 @@ class KeyFileTest {
         assertThrows(KeyUnavailableException.class, () -> keys.wrap(KEY, "file:00000000"));
         assertArrayEquals(KEY, keys.unwrap(old));
         assertArrayEquals(KEY, keys.unwrap(current));
-        assertEquals("rw-------", mode());
+        if (!OS.WINDOWS.isCurrentOs()) {
+            assertEquals("rw-------", mode());
+        }
     }
 
     /** Log directories have the name, so it must stay the same in every release. */
@@ -69,6 +73,7 @@ class KeyFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
     void shouldKeepTheModeAndALinkWhenAddingAKey() throws IOException {
         KeyFile.create(file);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));

@@ -33,7 +33,8 @@ class UsersTest {
     @Test
     void shouldRefuseTheOptionThatReloadsUsers() throws IOException {
         Path users = Files.createFile(directory.resolve("users"));
-        String section = "Registry { a.PropertyFileLoginModule required hotReload=true file=\"" + users + "\"; };";
+        String section = "Registry { a.PropertyFileLoginModule required hotReload=true file=\""
+                + users.toString().replace('\\', '/') + "\"; };";
         Path file = Files.writeString(directory.resolve("jaas.conf"), section);
         System.setProperty(JaasConfig.FILE_PROPERTY, file.toString());
         try {

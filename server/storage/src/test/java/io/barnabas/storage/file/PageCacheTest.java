@@ -41,7 +41,7 @@ class PageCacheTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3})
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The broker samples the page cache only on Linux")
     void shouldLoadAGapBetweenCachedPages(int missing, @TempDir(factory = TempDirFactory.Standard.class) Path directory)
             throws IOException {
         // Given a file with a hole, whose pages are not cached before they are read

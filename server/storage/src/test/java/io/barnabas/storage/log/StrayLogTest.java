@@ -101,7 +101,7 @@ class StrayLogTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux has /dev/full")
     void shouldTruncateNothingWhileThereIsNoRoomForTheCopy() throws IOException {
         // Given a copy that goes to a full device, once
         logs.start().append(3, "a");

@@ -16,11 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Checks the scripts with ShellCheck and their own tests, and compares the Windows scripts with the shell scripts. */
 @Tag("slow")
 class ScriptsTest {
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "These scripts do not run on Windows")
     void shouldPassShellCheck() throws IOException, InterruptedException {
         // Given
         assumeTrue(isInstalled("shellcheck"), "shellcheck is not installed");
@@ -39,6 +42,7 @@ class ScriptsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "These scripts do not run on Windows")
     void shouldPassTheTestsOfTheBenchmarkReport() throws IOException, InterruptedException {
         assumeTrue(isInstalled("python3"), "python3 is not installed");
         Path tests = Sources.top().resolve("scripts/benchmark/report_test.py");

@@ -52,7 +52,8 @@ final class Sources {
     static List<Path> mainJava() throws IOException {
         Path top = top();
         List<Path> found = below(top).stream()
-                .filter(file -> top.relativize(file).toString().matches(".*/src/main/.*\\.java"))
+                .filter(file ->
+                        top.relativize(file).toString().replace('\\', '/').matches(".*/src/main/.*\\.java"))
                 .toList();
         assertTrue(found.size() > 100, "the sources were found: " + found.size());
         return found;

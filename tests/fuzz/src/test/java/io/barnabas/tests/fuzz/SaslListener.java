@@ -51,7 +51,8 @@ public final class SaslListener {
         settings.put(
                 ListenerSettings.prefix(NAME) + "gssapi.sasl.jaas.config",
                 SaslLogins.module("GSSAPI") + " required isInitiator=false useKeyTab=true storeKey=true"
-                        + " principal=\"kafka/host@R\" keyTab=\"" + writeKeytab(folder.resolve("keytab")) + "\";");
+                        + " principal=\"kafka/host@R\" keyTab=\""
+                        + writeKeytab(folder.resolve("keytab")).toString().replace('\\', '/') + "\";");
         Map<ScramMechanism, Account> accounts = new EnumMap<>(ScramMechanism.class);
         for (ScramMechanism scram : ScramMechanism.values()) {
             ScramCredential credential = ScramCredential.ofPassword(scram, SaslLogins.nonce(), new byte[8], 4096);

@@ -91,7 +91,7 @@ class LaunchersTest {
         }
         Path properties = Files.writeString(
                 dir.resolve("zookeeper.properties"),
-                "dataDir=" + dir.resolve("data") + "\nclientPort=" + port
+                "dataDir=" + dir.resolve("data").toString().replace('\\', '/') + "\nclientPort=" + port
                         + "\nmaxClientCnxns=0\nadmin.enableServer=false\n");
         Path out = dir.resolve("zookeeper.out");
         Process server = start(out, dir.resolve("zookeeper.err"), QuorumPeerMain.class, properties.toString());

@@ -48,9 +48,10 @@ final class SecuredServer implements AutoCloseable {
                 dir.resolve("server.jaas"), "Server { " + MODULE + " required user_kafka=\"" + password + "\"; };");
         Path properties = Files.writeString(
                 dir.resolve("zookeeper.properties"),
-                "dataDir=" + dir.resolve("data") + "\nclientPort=" + port
+                "dataDir=" + dir.resolve("data").toString().replace('\\', '/') + "\nclientPort=" + port
                         + "\nclientPortAddress=127.0.0.1\ntickTime=200\nmaxSessionTimeout=60000\nadmin.enableServer=false\n"
-                        + "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n" + tlsSettings);
+                        + "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n"
+                        + tlsSettings.replace('\\', '/'));
         process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",

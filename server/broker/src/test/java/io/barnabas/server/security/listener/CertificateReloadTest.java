@@ -26,9 +26,12 @@ import org.apache.log4j.Logger;
 import org.apache.log4j.PatternLayout;
 import org.apache.log4j.WriterAppender;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code scripts/test-certificates} makes the certificates. Each is signed with its own key. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege")
 class CertificateReloadTest {
     private static final char[] PASSWORD = "secret".toCharArray();
     private static final PrivateKeyEntry PRESENT = read("server/network/localhost.p12");

@@ -35,7 +35,8 @@ public final class TestKerberos implements AutoCloseable {
         server.exportPrincipal(principal, file.toFile());
         // The JVM may remember the server of an earlier test.
         return "com.sun.security.auth.module.Krb5LoginModule required refreshKrb5Config=true useKeyTab=true"
-                + " storeKey=true keyTab=\"" + file + "\" principal=\"" + principal + "@EXAMPLE.COM\";";
+                + " storeKey=true keyTab=\"" + file.toString().replace('\\', '/') + "\" principal=\"" + principal
+                + "@EXAMPLE.COM\";";
     }
 
     @Override
