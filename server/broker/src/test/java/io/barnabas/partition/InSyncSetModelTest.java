@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * duplicate and reordered fetches, ticks, proposals, late, lost and refused responses, and LeaderAndIsr requests. The high
  * watermark never decreases and never passes the log end of a replica that the controller could elect.
  */
+@Tag("slow")
 class InSyncSetModelTest {
     private static final long LAG = 100;
     private static final List<Integer> REPLICAS = List.of(0, 1, 2);

@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Passes bytes through the pipeline of the HTTP listener, the console's checks of a request, and its login. The first byte of an
  * input is the size of the pieces in which the others arrive.
  */
+@Tag("slow")
 class HttpFuzzTest {
     /** Small, so that inputs reach them. */
     private static final HttpLimits LIMITS = new HttpLimits(2, 200, 150, 1);

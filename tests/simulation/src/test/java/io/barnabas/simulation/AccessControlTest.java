@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,7 @@ import org.opentest4j.AssertionFailedError;
  * ACLs that change while brokers lose ZooKeeper. Every broker with a session applies a change within a moment. A broker
  * without one keeps to the last ACLs that it knows.
  */
+@Tag("slow")
 class AccessControlTest {
     private static final int SIZE = 3;
     private static final int ROUNDS = 12;

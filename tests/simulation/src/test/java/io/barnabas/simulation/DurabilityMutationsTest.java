@@ -5,9 +5,11 @@ import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.UncleanStartZNode;
 import io.barnabas.simulation.broker.Hooks;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Switches off each half of the eligible leader replicas, and checks that the simulation notices the lost records. */
+@Tag("slow")
 class DurabilityMutationsTest {
     private static void expectLoss(UnaryOperator<MetadataStore> broken) {
         Hooks hooks = new Hooks() {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Runs clusters under delays that Apache Kafka sits out. -Dsimulation.seeds scales the number of runs. */
+@Tag("slow")
 class HarmlessSeedsTest {
     private static final long BASIC_SEEDS = 3;
     private static final long ENOUGH_SEEDS = 15;

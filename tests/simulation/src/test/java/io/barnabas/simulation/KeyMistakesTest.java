@@ -18,11 +18,13 @@ import io.barnabas.simulation.invariant.InvariantViolation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Plays each mistake with master keys step by step, so that no case depends on a seed. */
+@Tag("slow")
 class KeyMistakesTest {
     private static final TopicPartition OLD = new TopicPartition("old", 0);
     private static final TopicPartition NEW = new TopicPartition("new", 0);

@@ -23,9 +23,11 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Demotes the controller's broker, which is the preferred leader of all partitions. {@link BalancerTest} adds random faults. */
+@Tag("slow")
 class MaintenanceTest {
     private static final List<Integer> IDS = List.of(0, 1, 2);
     private static final int PARTITIONS = 6;

@@ -4,10 +4,12 @@ import io.barnabas.tools.Tool;
 import io.barnabas.tools.Transcripts;
 import java.io.PrintStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** See {@link Transcripts}. */
+@Tag("slow")
 class AdminTranscriptTest {
     static Stream<Transcripts.Case> cases() {
         return Stream.of(

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DoctorCommandTest {
@@ -124,6 +125,7 @@ class DoctorCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldLookAtZooKeeperThoughTheBrokerIsAway() throws IOException {
         String zooKeeper = serverThatSays("Zookeeper version: 3.9.5-abc, built on 2026\nMode: follower\n");
         assertEquals(1, run("--bootstrap-server", "localhot:9092", "--zookeeper", zooKeeper + "/chroot"));

@@ -18,9 +18,11 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The doctor's check of the ACLs of znodes, without a login. Each test has its own chroot. */
+@Tag("slow")
 class ZnodeProtectionTest {
     private static final ACL BROKERS = new ACL(Perms.ALL, new Id("ip", "192.0.2.1"));
     private static final ACL READERS = new ACL(Perms.READ, Ids.ANYONE_ID_UNSAFE);

@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An in-sync replica with three segments of two records each, of which somebody has deleted files. */
+@Tag("slow")
 class MissingSegmentsTest extends FixtureTest {
 
     private Path log;

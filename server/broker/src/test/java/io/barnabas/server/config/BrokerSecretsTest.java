@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class BrokerSecretsTest {
     private static final String KEY = "listener.name.ssl.ssl.keystore.password";
     /** Written by Apache Kafka 3.9.2 with password.encoder.secret=another-secret. */

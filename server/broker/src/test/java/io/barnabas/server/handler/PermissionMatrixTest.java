@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +120,7 @@ class PermissionMatrixTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRequireThePermissionsThatApacheRequires() throws Exception {
         List<String> differences =
                 PermissionMatrix.differences(PermissionMatrix.recorded(), matrix.sendRequest(this::send));

@@ -38,11 +38,13 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Clients that exceed their quotas, on real connections. */
 @Timeout(30)
+@Tag("slow")
 class ThrottlingTest {
     private static final int RECORD_BYTES = 10_000;
 

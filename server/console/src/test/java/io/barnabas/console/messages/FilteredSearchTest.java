@@ -34,12 +34,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
+@Tag("slow")
 class FilteredSearchTest {
     private static final Pattern STEP = Pattern.compile("hx-get=\"/messages\\?topic=orders&amp;([^\"]+)\"");
     private static final Pattern OFFSET = Pattern.compile("single=true\">(\\d+)<");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Batches that are appended together have the same outcomes and leave the same files as batches appended one by one. */
+@Tag("slow")
 class GroupedAppendsTest {
     private static final int FIRST_SEEDS = 12;
     private static final int SEEDS = 60;

@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +146,7 @@ class LogRecoveryTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepEveryWholeBatchBeforeAFlippedByte() throws IOException {
         // Given
         Written written = write();

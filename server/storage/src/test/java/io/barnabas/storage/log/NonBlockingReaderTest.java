@@ -31,10 +31,12 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@link UnifiedLog#tryRead}. Preparations run when the test says so. */
+@Tag("slow")
 class NonBlockingReaderTest {
     private static final int ALL = Integer.MAX_VALUE;
 

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * truncation, deletion, clean stops, kills and torn files. After each step, both logs are compared with a list of batches and
  * read like a read_committed consumer.
  */
+@Tag("slow")
 class TransactionalLogTest {
     private static final int ROUNDS = 15;
     private static final int STEPS = 80;

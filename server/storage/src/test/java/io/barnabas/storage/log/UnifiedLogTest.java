@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -314,6 +315,7 @@ class UnifiedLogTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldFindATimestampWithoutKeepingTheRecords() throws IOException {
         // Given a record with more headers than an iterator accepts
         UnifiedLog log = fixture.create(Map.of());

@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts the files that depend on each other in a circle. Their number may only fall. */
+@Tag("slow")
 class CyclesTest {
     /** Lower it when the test reports fewer. */
     private static final int FILES_IN_CYCLES = 130;

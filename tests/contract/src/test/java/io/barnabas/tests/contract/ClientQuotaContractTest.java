@@ -26,10 +26,12 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.network.Session;
 import org.apache.kafka.server.config.ClientQuotaManagerConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.Option;
 
 /** Checks that clients are throttled for as long as in Apache Kafka under the same quotas. */
+@Tag("slow")
 class ClientQuotaContractTest {
     private static final List<String> USERS = List.of("alice", "bob");
     private static final List<String> CLIENT_IDS = List.of("app", "tool", "");

@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>others: a value without a schema, such as JSON or a record of an internal topic
  * </ul>
  */
+@Tag("slow")
 class DecodersFuzzTest {
     /** Parsing a schema takes much longer than decoding a value. */
     private static final BoundedCache<SchemaText, RecordJson> DECODERS = new BoundedCache<>(50);

@@ -19,6 +19,7 @@ import io.barnabas.storage.validation.SchemaIds;
 import io.barnabas.storage.validation.ValidatedRecords;
 import io.barnabas.storage.validation.ValidationConfig;
 import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Passes record batches through the checks of a produce request. The bits of an input's first byte select the topic's settings
  * and the request's version. {@link Batches} describes the rest.
  */
+@Tag("slow")
 class RecordsFuzzTest {
     /** Small, so that inputs reach it. */
     private static final int MAX_BATCH_BYTES = 16 * 1024;

@@ -27,10 +27,12 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Ends a broker after each operation with which a tiered log starts anew. The log has 8 records, of which 4 are local. */
+@Tag("slow")
 class TierStartCrashTest {
     private static final TopicPartition TP = new TopicPartition("orders", 0);
     private static final Uuid TOPIC_ID = new Uuid(1, 2);

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.security.PasswordEncoder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Apache's brokers read the secrets that ours store, and the other way round. */
+@Tag("slow")
 class BrokerSecretsContractTest {
     private static final String KEY = "listener.name.ssl.ssl.key.password";
     private static final String SECRET = "encoder-secret";

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ConsumerProtocolTest {
@@ -453,6 +454,7 @@ class ConsumerProtocolTest {
 
     /** One member of KIP-848 always stays, so that the classic ones never need a leader. */
     @Test
+    @Tag("slow")
     void shouldNeverGiveAPartitionTwoOwnersAndSettleAfterFaults() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);

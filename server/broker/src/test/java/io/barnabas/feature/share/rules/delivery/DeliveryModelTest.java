@@ -19,9 +19,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random members, leader changes and a store that loses requests and responses, checked against the promises for each offset. */
+@Tag("slow")
 class DeliveryModelTest {
     private static final int END = 120;
     private static final DeliveryLimits LIMITS = new DeliveryLimits(4, 30, 100, true, false);
