@@ -232,7 +232,10 @@
                   The commit is not in a jar, because Maven would then compile all dependent modules again after each commit.
                   Git is optional. It must not find another repository around sources that were unpacked from an archive.
                 -->
-                <exec executable="git" failifexecutionfails="false" discardError="true" outputproperty="git.output" resultproperty="git.status">
+                <available property="git.found" file="git" type="file" filepath="${env.PATH}"/>
+                <available property="git.found" file="git.exe" filepath="${env.PATH}"/>
+                <exec xmlns:if="ant:if" if:set="git.found" executable="git" failifexecutionfails="false"
+                      discardError="true" outputproperty="git.output" resultproperty="git.status">
                   <arg value="--git-dir=${project.basedir}/../../.git"/>
                   <arg line="rev-parse --short=16 HEAD"/>
                 </exec>
