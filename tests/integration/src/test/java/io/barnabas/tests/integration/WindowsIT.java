@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,7 @@ class WindowsIT {
     void findWindows() throws IOException {
         work = Files.createDirectories(folder.resolve("a folder"));
         Optional<Wine> found = Wine.find();
-        assumeTrue(found.isPresent(), "Wine is not installed, or there is no Windows JDK");
+        assumeTrue(found.isPresent(), "Wine is not installed, or micromamba could not install a Windows JDK");
         wine = found.get();
         data = work.resolve("data");
         Installation.write(
@@ -102,6 +103,36 @@ class WindowsIT {
             interrupt("QuorumPeerMain");
             zooKeeper.awaitExit(LIMIT);
         }
+    }
+
+    @Test
+    void shouldRunTheQuickstartTwice() throws IOException {
+        // Given: an installation with the ports and folders of this test
+        Files.createSymbolicLink(work.resolve("bin"), Installation.HOME.resolve("bin"));
+        Files.createSymbolicLink(work.resolve("libs"), Installation.HOME.resolve("scripts/distribution/target/libs"));
+        Path config = Files.createDirectory(work.resolve("config"));
+        for (String file : List.of("zookeeper.properties", "server.properties")) {
+            Files.move(work.resolve(file), config.resolve(file));
+        }
+        for (String file : List.of("log4j.properties", "tools-log4j.properties")) {
+            Files.copy(Installation.HOME.resolve("config").resolve(file), config.resolve(file));
+        }
+
+        // When
+        RunningProcess first = quickstart();
+        RunningProcess second = quickstart();
+
+        // Then the second run has used the servers of the first
+        assertTrue(first.said("customer-5 order 5 of "), first.transcript());
+        assertTrue(first.said("'orders' holds 5 events"), first.transcript());
+        assertEquals(2, Collections.frequency(second.out(), "    already running"), second.transcript());
+        assertTrue(second.said("'orders' holds 10 events"), second.transcript());
+    }
+
+    private RunningProcess quickstart() {
+        RunningProcess script = wine.start(work, work.resolve("bin/windows/quickstart.bat"));
+        assertEquals(0, script.awaitExit(LIMIT.multipliedBy(2)), script::transcript);
+        return script;
     }
 
     @AfterEach
