@@ -3,6 +3,7 @@ name: CI
 on:
   push:
     branches: [main]
+    tags: ["v*"]
   pull_request:
 
 permissions:
@@ -18,10 +19,10 @@ jobs:
       # Each limit is about twice the job's time on 2 cores. Error Prone and the check of the format need JDK 17.
       matrix:
         include:
-          - { name: first-stage-jdk17, jdk: 17, run: first, minutes: 40 }
-          - { name: first-stage-jdk25, jdk: 25, run: first, minutes: 40 }
-          - { name: second-stage-unit, jdk: 17, run: second -DskipITs, minutes: 50 }
-          - { name: second-stage-integration, jdk: 17, run: second -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false, minutes: 80 }
+          - { name: first-stage-jdk17, jdk: 17, run: first, minutes: 25 }
+          - { name: first-stage-jdk25, jdk: 25, run: first -Pslow, minutes: 50 }
+          - { name: second-stage-unit, jdk: 17, run: second -DskipITs, minutes: 70 }
+          - { name: second-stage-integration, jdk: 17, run: second -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false, minutes: 100 }
     steps:
       - uses: actions/checkout@v4
         with:
@@ -49,3 +50,86 @@ jobs:
             **/target/surefire-reports/
             **/target/failsafe-reports/
           retention-days: 14
+
+  # The two commands of the README, with nothing else installed.
+  laptop:
+    name: ${{ matrix.system }}
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - system: macos-15
+            quickstart: bin/quickstart.sh
+            stop: bin/kafka-server-stop.sh && bin/zookeeper-server-stop.sh
+          - system: windows-2025
+            quickstart: bin\windows\quickstart.bat
+            stop: bin\windows\kafka-server-stop.bat && bin\windows\zookeeper-server-stop.bat
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      # First, so that it has to build.
+      - run: ${{ matrix.quickstart }}
+        env:
+          # Its background job would make archives of the jars that the next build replaces.
+          BARNABAS_NO_CDS: 1
+      # Windows cannot replace the jars of running servers.
+      - run: ${{ matrix.stop }}
+      - run: mvn -B verify
+      - uses: actions/upload-artifact@v4
+        if: failure() || cancelled()
+        with:
+          name: reports-${{ matrix.system }}
+          path: |
+            logs/
+            **/target/surefire-reports/
+            **/target/failsafe-reports/
+          retention-days: 14
+
+  # It uses no cache, so that no earlier job can influence the files.
+  build-release:
+    if: github.ref_type == 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: scripts/release "${GITHUB_REF_NAME#v}"
+      - name: Pack the Maven repository, because a release has no folders
+        run: |
+          cd "target/release/${GITHUB_REF_NAME#v}"
+          tar -czf repository.tar.gz repository
+          rm -r repository
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release
+          path: target/release/
+          retention-days: 14
+
+  # Only this job may write, and it runs no code of the build. A maintainer publishes the draft.
+  draft-release:
+    needs: [verify, laptop, build-release]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: release
+      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md." "${GITHUB_REF_NAME#v}"/*
+        env:
+          GH_REPO: ${{ github.repository }}
+          GH_TOKEN: ${{ github.token }}
