@@ -22,6 +22,8 @@ classes=$libs/cds/$role.classlist
 [ -r "$classes" ] || classes=${archive%/*}/$role.classlist
 # It needs a few seconds, but a JVM has been seen to spin here, and -daemon waits for it.
 ulimit -t 90 2> /dev/null
+# Some builds of BusyBox have no nice.
+command -v nice > /dev/null || nice() { "${@:3}"; }
 # BARNABAS_CDS_OPTS holds the options that must be the same as at run time.
 # shellcheck disable=SC2086
 nice -n "${BARNABAS_CDS_NICE:-10}" "$java" -XX:+UseG1GC -Xmx256M -Xshare:dump -Xlog:disable ${BARNABAS_CDS_OPTS-} \

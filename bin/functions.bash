@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Functions that bin/barnabas, bin/quickstart.sh and scripts/cluster share.
+# Functions that the other scripts share.
 
 # property FILE KEY [DEFAULT]: the last setting of the key wins, as in Java.
 property() {
@@ -8,12 +8,8 @@ property() {
   echo "${value:-${3-}}"
 }
 
-# pause SECONDS: like sleep, without starting a program.
-pause() { read -rt "$1" <> <(:) || :; }
-
-# macOS has no timeout, and the read of its bash 3.2 takes only whole seconds.
+# macOS has no timeout.
 command -v timeout > /dev/null || timeout() { perl -e 'alarm shift; exec { $ARGV[0] } @ARGV or exit 127' "$@"; }
-[ "${BASH_VERSINFO[0]}" -ge 4 ] || pause() { sleep "$1"; }
 
 # command_line PID: prints nothing if there is no such process. A minimal Linux has no ps.
 command_line() {
@@ -33,5 +29,7 @@ holder() {
   local line
   line=$(ss -Hltnp "sport = :$1" 2> /dev/null || netstat -tlnp 2> /dev/null | grep ":$1 ")
   line=$(sed -n 's/.*users:(("\([^"]*\)",pid=\([0-9]*\).*/\1 (PID \2)/p; s/.* \([0-9]*\)\/\([^ ]*\) *$/\2 (PID \1)/p' <<< "$line" | head -n 1)
+  # macOS has no ss, and its netstat has other options.
+  [ -n "$line" ] || line=$(lsof -nP "-iTCP:$1" -sTCP:LISTEN 2> /dev/null | awk '/LISTEN/ { print $1 " (PID " $2 ")"; exit }')
   echo "${line:-another process}"
 }

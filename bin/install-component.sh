@@ -30,7 +30,7 @@ take_lock() {
     else
       $waits || say "Waiting for process $holder, which installs a component"
       waits=true
-      read -rt 0.2 <> <(:) || :
+      sleep 0.2
     fi
   done
   trap 'rm -rf "$new" "$new.log" "$lock"' EXIT

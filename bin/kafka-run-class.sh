@@ -155,7 +155,7 @@ if $cds_only; then
     echo "Cannot write $libs/cds or $cds_dir. Set XDG_CACHE_HOME to a folder of this user." >&2
     exit 1
   fi
-  export BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0
+  export BARNABAS_CDS_NICE=${BARNABAS_CDS_NICE:-0} BARNABAS_CDS_DELAY=0
   makers=()
   for role in zookeeper broker registry tool; do
     make_archive $role &
@@ -405,7 +405,7 @@ if [[ $role = tool || $role = sql ]]; then
       [[ $option =~ $opens_port ]] || continue
       host=${BASH_REMATCH[3]//[\[\]]/}
       if { true <> "/dev/tcp/${host:-127.0.0.1}/${BASH_REMATCH[4]}"; } 2> /dev/null; then
-        printf -v "$variable" %s "${!variable/"$option"/}"
+        export "$variable=${!variable/"$option"/}"
       fi
     done
   done
@@ -452,7 +452,7 @@ cannot_write() {
 
 if $daemon; then
   # The JVM appends, because log4j also writes to this file, and empties it when it is full.
-  nohup "$java" "$@" >> "$out_file" 2>&1 < /dev/null &
+  (trap '' HUP INT QUIT; exec "$java" "$@") >> "$out_file" 2>&1 < /dev/null &
   # Not in the background, so that the server is the only process that is left.
   ! $needs_archive || (BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0 make_archive $role) < /dev/null > /dev/null 2>&1 || :
 else

@@ -21,13 +21,13 @@ runs() { ! command -v ps > /dev/null || ps ax | grep -e "$1" | grep -F "$base_di
 # show_progress: copies its input, and reports the pauses in it. A terminal gets one line that counts the seconds, and that the next
 # line replaces. A pipe or a file gets a new line every 4 seconds.
 show_progress() {
-  # The bash 3.2 of macOS cannot tell a pause from the end of the input.
-  [ "${BASH_VERSINFO[0]}" -ge 4 ] || exec cat
   local part line='' interval=4 erase=''
   [[ ! -t 1 || ${TERM-dumb} = dumb ]] || interval=1 erase=$'\r\e[K'
+  # The bash 3.2 of macOS cannot tell a pause from the end of the input.
+  [ "${BASH_VERSINFO[0]}" -ge 4 ] || interval=
   # A signal may reach only the script's first process. Then the steps end at their next output, which has no reader.
   while kill -0 $$ 2> /dev/null; do
-    if IFS= read -rt $interval part; then
+    if IFS= read -r ${interval:+"-t$interval"} part; then
       printf '%s%s\n' "$erase" "$line$part"
       line=
     elif [ $? -gt 128 ]; then
@@ -52,16 +52,27 @@ wait_until() {
       die "$what did not start; the lines above from $log say why."
     fi
     [ $SECONDS -lt $deadline ] || die "$what did not answer within $wait_seconds s; see $log."
-    pause 0.2
+    sleep 0.2
   done
   echo "    started"
+}
+
+# show_modules: reduces Maven's output to the modules and the errors. sed would hold them back in its buffer.
+show_modules() {
+  local line module='^\[INFO] Building (Barnabas.*) [0-9].*(\[[0-9/]*])$'
+  while IFS= read -r line; do
+    if [[ $line =~ $module ]]; then
+      echo "    ${BASH_REMATCH[2]} ${BASH_REMATCH[1]}"
+    elif [[ $line = '[ERROR]'* ]]; then
+      echo "$line"
+    fi
+  done
 }
 
 build() {
   say "Building Barnabas (once; one to three minutes, while Maven fetches what it needs)"
   command -v mvn > /dev/null || die "Maven is not installed (or not in PATH); it is needed once, to build. Java 17 and Maven 3.8 or newer are all it takes."
-  mvn -B -ntp package -Dquickstart -pl scripts/distribution -am 2>&1 \
-    | sed -un 's/^\[INFO\] Building \(Barnabas[^ ].*\) .*\(\[[0-9/]*\]\)$/    \2 \1/p; s/^\[INFO\] Building \(Barnabas .*\) [0-9].*\(\[[0-9/]*\]\)$/    \2 \1/p; /^\[ERROR\]/p'
+  mvn -B -ntp package -Dquickstart -pl scripts/distribution -am 2>&1 | show_modules
   [ "${PIPESTATUS[0]}" -eq 0 ] || die "the build failed; 'mvn -B package -DskipTests' shows all of it."
 }
 
@@ -152,7 +163,7 @@ main() {
   read_events
   print_summary
   if $needs_archives; then
-    nohup nice "$bin_dir/kafka-run-class.sh" -cds < /dev/null > /dev/null 2>&1 &
+    (trap '' HUP INT; BARNABAS_CDS_NICE=10 exec "$bin_dir/kafka-run-class.sh" -cds) < /dev/null > /dev/null 2>&1 &
     printf '\nYou can go on now. For a short while, a job in the background prepares files that make later starts faster.\n'
   fi
 }

@@ -51,7 +51,7 @@ wait_for() {
   until listens 127.0.0.1 "$1"; do
     kill -0 "$2" 2>/dev/null || fail "$3 ended before it listened on port $1"
     [ $SECONDS -lt $deadline ] || fail "$3 did not listen on port $1 within $wait_seconds s"
-    pause 0.1
+    sleep 0.1
   done
 }
 
