@@ -100,6 +100,11 @@ if [ -r "$java_home/release" ]; then
   done < "$java_home/release"
 fi
 [ -n "$java_version" ] || java_version=$("$java" -version 2>&1 | sed -n 's/.* version "\([^"]*\)".*/\1/p')
+# On macOS, /usr/bin/java exists without a JDK too.
+if [ -z "$java_version" ]; then
+  echo "No Java found: '$java -version' shows no version. Install a JDK or JRE 17 or newer, or set JAVA_HOME to one." >&2
+  exit 1
+fi
 java_major=${java_version%%[.+-]*}
 [ "$java_major" = 1 ] && { java_major=${java_version#1.}; java_major=${java_major%%.*}; }
 if [ "${java_major:-0}" -lt 17 ] 2>/dev/null; then

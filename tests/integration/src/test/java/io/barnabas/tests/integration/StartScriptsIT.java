@@ -129,6 +129,20 @@ class StartScriptsIT {
     }
 
     @Test
+    void shouldAskForAJdkIfJavaIsOnlyAPlaceholder() throws IOException {
+        // Given: as on a new Mac
+        Files.delete(jdk.resolve("release"));
+        Installation.write(jdk.resolve("bin/java"), "#!/bin/sh", "exit 1");
+
+        // When
+        RunningProcess tool = Installation.start(work, Map.of("JAVA_HOME", jdk.toString()), "kafka-topics.sh");
+
+        // Then
+        assertEquals(1, tool.awaitExit(LIMIT), tool.transcript());
+        assertTrue(tool.said("No Java found"), tool.transcript());
+    }
+
+    @Test
     void shouldNotLetTheSystemTranslateErrors() {
         Installation.write(jdk.resolve("bin/java"), "#!/bin/sh", "echo \"$LANGUAGE\"");
 
