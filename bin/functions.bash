@@ -11,9 +11,24 @@ property() {
 # macOS has no timeout.
 command -v timeout > /dev/null || timeout() { perl -e 'alarm shift; exec { $ARGV[0] } @ARGV or exit 127' "$@"; }
 
-# command_line PID: prints nothing if there is no such process. A minimal Linux has no ps.
+# command_line PID: prints nothing if there is no such process. A minimal Linux has no ps, or BusyBox's, which cuts long lines.
+# The ps of macOS escapes the characters that its locale lacks.
 command_line() {
-  if [ -d /proc/self ]; then tr '\0' ' ' 2> /dev/null < "/proc/$1/cmdline"; else ps -o args= -p "$1"; fi
+  if [ -d /proc/self ]; then tr '\0' ' ' 2> /dev/null < "/proc/$1/cmdline"; else LC_ALL=en_US.UTF-8 ps -ww -o args= -p "$1"; fi
+}
+
+# java_pids TEXT [TEXT]: prints the PIDs of the JVMs that have the texts in their command line. A search for them does not count.
+java_pids() {
+  local pid pids line
+  if [ -d /proc/self ]; then
+    pids=$(grep -ls java /proc/[0-9]*/cmdline | cut -d / -f 3)
+  else
+    pids=$(ps axww | awk '/java/ { print $1 }')
+  fi
+  for pid in $pids; do
+    line=$(command_line "$pid")
+    if [[ $line = *"$1"* && $line = *"${2-}"* && $line != *'grep '* ]]; then echo "$pid"; fi
+  done
 }
 
 # listens HOST PORT

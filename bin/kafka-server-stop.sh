@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Stops every broker on this machine cleanly. It sends only one signal: SIGNAL, by default TERM.
+source "$(dirname "$(readlink -f "$0")")/functions.bash"
 key=
 for argument in "$@"; do
   case $argument in
@@ -13,15 +14,19 @@ done
 
 # setting PID: the value of the key in the broker's file, or in its last --override.
 setting() {
-  local words file
-  read -ra words <<< "$(ps -ww -o args= -p "$1" | sed 's/.* kafka\.Kafka //')"
-  file=${words[0]}
+  local line words file
+  line=$(command_line "$1")
+  line=${line##* kafka.Kafka }
+  read -ra words <<< "$line"
+  # The path may contain spaces.
+  file=${line%% --*}
+  file=${file% }
   [[ $file = /* || ! -d /proc/$1/cwd ]] || file=/proc/$1/cwd/$file
   { cat "$file"; echo; printf '%s\n' "${words[@]#--override=}"; } |
     sed -nE "s/^[[:space:]]*${key}[[:space:]]*[=:][[:space:]]*//p" | tail -n 1 | tr -d '[:space:]'
 }
 
-pids=$(ps ax | grep ' kafka\.Kafka ' | grep java | grep -v grep | awk '{print $1}')
+pids=$(java_pids ' kafka.Kafka ')
 if [ -n "$key" ]; then
   pids=$(for pid in $pids; do [ "$(setting "$pid")" != "$wanted" ] || echo "$pid"; done)
 fi

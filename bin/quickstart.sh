@@ -15,8 +15,8 @@ die() { printf '\nquickstart: %s\n' "$*" >&2; exit 1; }
 # answers BROKER SECONDS
 answers() { timeout "$2" "$bin_dir/kafka-topics.sh" --bootstrap-server "$1" --list > /dev/null 2>&1; }
 
-# runs PATTERN: whether a server from this tree is running. Without ps, only the time limit ends a wait.
-runs() { ! command -v ps > /dev/null || ps ax | grep -e "$1" | grep -F "$base_dir/" | grep -v grep > /dev/null; }
+# runs CLASS: whether a server from this tree is running.
+runs() { [ -n "$(java_pids "$1" "$base_dir/")" ]; }
 
 # show_progress: copies its input, and reports the pauses in it. A terminal gets one line that counts the seconds, and that the next
 # line replaces. A pipe or a file gets a new line every 4 seconds.
@@ -96,7 +96,7 @@ start_broker() {
     die "port $broker_port is taken by $(holder "$broker_port"), which does not answer as a broker. Stop it, or set another port in 'listeners' of config/server.properties."
   else
     "$bin_dir/kafka-server-start.sh" -daemon config/server.properties || exit 1
-    wait_until "the broker" ' kafka\.Kafka ' "$LOG_DIR/kafkaServer.out" listens "$broker_host" "$broker_port"
+    wait_until "the broker" ' kafka.Kafka ' "$LOG_DIR/kafkaServer.out" listens "$broker_host" "$broker_port"
     answers "$broker" $wait_seconds || die "the broker listens on $broker but does not answer; see $LOG_DIR/kafkaServer.out."
   fi
 }

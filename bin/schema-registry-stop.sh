@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Stops every schema registry on this machine cleanly. It sends only one signal: SIGNAL, by default TERM.
-pids=$(ps ax | grep ' io\.barnabas\.registry\.SchemaRegistryMain ' | grep java | grep -v grep | awk '{print $1}')
+source "$(dirname "$(readlink -f "$0")")/functions.bash"
+pids=$(java_pids ' io.barnabas.registry.SchemaRegistryMain ')
 if [ -z "$pids" ]; then
   echo "No schema registry to stop"
   exit 1

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Stops every ZooKeeper server on this machine cleanly. It sends only one signal: SIGNAL, by default TERM.
-pids=$(ps ax | grep 'QuorumPeerMain' | grep java | grep -v grep | awk '{print $1}')
+source "$(dirname "$(readlink -f "$0")")/functions.bash"
+pids=$(java_pids QuorumPeerMain)
 if [ -z "$pids" ]; then
   echo "No zookeeper server to stop"
   exit 1

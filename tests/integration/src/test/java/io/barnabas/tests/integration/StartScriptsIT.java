@@ -295,24 +295,23 @@ class StartScriptsIT {
         "--process-role=controller, ''",
         "--node-id, ''"
     })
-    void shouldStopOnlyTheBrokerThatWasNamed(String argument, String signalled) {
+    void shouldStopOnlyTheBrokerThatWasNamed(String argument, String signalled) throws IOException {
         // Given: an invented list of processes, and a kill that only prints
-        Installation.write(work.resolve("1.properties"), "#broker.id=2", "broker.id = 1");
+        Installation.write(work.resolve("broker 1.properties"), "#broker.id=2", "broker.id = 1");
         Installation.write(work.resolve("2.properties"), "node.id=2");
-        Path functions = Installation.write(
-                work.resolve("functions"),
-                "ps() { case $* in",
-                "  ax) printf '%s java kafka.Kafka x\\n' 101 102 ;;",
-                "  *101) echo java kafka.Kafka " + work + "/1.properties ;;",
-                "  *102) echo java kafka.Kafka " + work + "/2.properties --override node.id=12 ;;",
+        Path copy = Files.copy(Path.of(script("kafka-server-stop.sh")), work.resolve("stop.sh"));
+        Installation.write(
+                work.resolve("functions.bash"),
+                "java_pids() { echo 101 102; }",
+                "command_line() { case $1 in",
+                "  101) echo java kafka.Kafka " + work + "/broker 1.properties ;;",
+                "  102) echo java kafka.Kafka " + work + "/2.properties --override node.id=12 ;;",
                 "esac; }",
                 "kill() { shift 2; echo \"$@\" >&2; }");
 
-        // Signal 0 would not harm a real broker if bash ignored the file, as it does in its POSIX mode.
-        Map<String, String> environment = Map.of("BASH_ENV", functions.toString(), "SIGNAL", "0");
-
-        // When
-        RunningProcess stop = Installation.start(work, environment, "kafka-server-stop.sh", argument);
+        // When: signal 0 would not harm a real broker if the script ignored these functions
+        RunningProcess stop =
+                RunningProcess.start("stop", work, Map.of("SIGNAL", "0"), List.of(copy.toString(), argument));
 
         // Then
         assertEquals(signalled.isEmpty() ? 1 : 0, stop.awaitExit(LIMIT), stop.transcript());
