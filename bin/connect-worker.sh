@@ -4,6 +4,7 @@
 name=$1 class=$2
 shift 2
 bin_dir=$(dirname "$0")
+source "$bin_dir/functions.bash"
 base_dir=$(cd "$bin_dir/.." && pwd)
 EXTRA_ARGS=${EXTRA_ARGS-"-name $name"}
 [ "$1" = -daemon ] && { EXTRA_ARGS="-daemon $EXTRA_ARGS"; shift; }
@@ -36,12 +37,7 @@ if ! grep -q '^[[:space:]]*plugin\.path' "$file"; then
   for folder in "$libs/plugins" {"$base_dir","${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas"}/components/tables; do
     [ -d "$folder" ] && plugins+=${plugins:+,}$folder
   done
-  # Java reads settings as Latin-1, and a backslash starts an escape. print_path in barnabas has the same code.
-  if [[ $plugins == *[![:ascii:]]* || $plugins == *\\* ]] &&
-    hex=$(set -o pipefail; printf %s "$plugins" | iconv -f UTF-8 -t UTF-16BE | od -An -v -tx1); then
-    plugins=$(tr -d ' \n' <<< "$hex" | sed 's/..../\\u&/g')
-  fi
-  defaults+=$'\n'plugin.path=$plugins
+  defaults+=$'\n'$(print_path plugin.path "$plugins")
   [ -n "${CLASSPATH-}" ] || defaults+=$'\n'plugin.discovery=service_load
 fi
 

@@ -8,6 +8,27 @@ property() {
   echo "${value:-${3-}}"
 }
 
+# print_path KEY PATH: prints a setting. Java reads settings as Latin-1, and a backslash starts an escape. So UTF-8 is decoded into
+# escapes of UTF-16, without iconv, which BusyBox lacks. A path that is not UTF-8 stays as it is.
+print_path() {
+  local path=$2 byte code=0 missing=0 units=()
+  if [[ $2 = *[![:ascii:]]* || $2 = *\\* ]]; then
+    for byte in $(printf %s "$2" | od -An -v -tu1); do
+      (((byte >> 6 == 2) == (missing > 0))) || { missing=1; break; }
+      if ((missing > 0)); then
+        code=$((code << 6 | byte & 63)) missing=$((missing - 1))
+      else
+        missing=$(((byte >= 0xc0) + (byte >= 0xe0) + (byte >= 0xf0)))
+        code=$((byte & 127 >> missing))
+      fi
+      ((missing == 0)) || continue
+      if ((code > 0xffff)); then units+=($((0xd7c0 + (code >> 10))) $((0xdc00 + (code & 1023)))); else units+=("$code"); fi
+    done
+    ((missing > 0)) || path=$(printf '\\u%04x' "${units[@]}")
+  fi
+  printf '%s=%s\n' "$1" "$path"
+}
+
 # macOS has no timeout.
 command -v timeout > /dev/null || timeout() { perl -e 'alarm shift; exec { $ARGV[0] } @ARGV or exit 127' "$@"; }
 

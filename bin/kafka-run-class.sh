@@ -426,6 +426,10 @@ fi
 export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
 # Java has only the text of a system error. If glibc translated it, the broker would take a full disk for a broken one.
 export LANGUAGE=C
+# In the C locale, Java can open only paths that are ASCII.
+case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX)
+  [[ $base_dir$libs$LOG_DIR$PWD$* != *[![:ascii:]]* ]] || export LC_ALL=C.UTF-8 2> /dev/null
+esac
 
 arguments=$#
 # Unquoted on purpose: each of these holds several options.

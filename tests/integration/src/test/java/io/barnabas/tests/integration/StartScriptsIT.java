@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -147,6 +150,22 @@ class StartScriptsIT {
         Installation.write(jdk.resolve("bin/java"), "#!/bin/sh", "echo \"$LANGUAGE\"");
 
         assertEquals(List.of("C"), startedBroker(Map.of("LANGUAGE", "tr")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/home/josé/a b, UTF-8", "/Жя/語/𠮷, UTF-8", "/a\\t, UTF-8", "/home/josé/a, ISO-8859-1"})
+    void shouldWriteAPathAsJavaReadsIt(String path, Charset encoding) throws IOException {
+        // Given: in a file, because the locale of this JVM may lack the characters
+        Files.writeString(work.resolve("path"), path, encoding);
+        String print = "source \"$0\"; print_path dir \"$(< path)\" > settings";
+
+        // When
+        commandLine(Map.of(), "bash", "-c", print, script("functions.bash"));
+
+        // Then
+        Properties settings = new Properties();
+        settings.load(new ByteArrayInputStream(Files.readAllBytes(work.resolve("settings"))));
+        assertEquals(path, settings.getProperty("dir"));
     }
 
     @Test

@@ -35,7 +35,7 @@ class ConnectDefaultsIT {
     @BeforeEach
     void install() throws IOException {
         Path bin = Files.createDirectory(work.resolve("bin"));
-        for (String script : List.of("connect-distributed.sh", "connect-worker.sh")) {
+        for (String script : List.of("connect-distributed.sh", "connect-worker.sh", "functions.bash")) {
             Files.copy(
                     Installation.HOME.resolve("bin").resolve(script),
                     bin.resolve(script),
