@@ -12,8 +12,12 @@ wait_seconds=60
 say() { printf '\n==> %s\n' "$*"; }
 die() { printf '\nquickstart: %s\n' "$*" >&2; exit 1; }
 
-# answers BROKER SECONDS
-answers() { timeout "$2" "$bin_dir/kafka-topics.sh" --bootstrap-server "$1" --list > /dev/null 2>&1; }
+# An open port is not enough, because a broker can still fail after it has opened it. So this sends ApiVersions with the
+# correlation id "ping", which the response repeats after its size.
+broker_answers() {
+  [ "$( (exec 3<> "/dev/tcp/$broker_host/$broker_port" && printf '\0\0\0\12\0\22\0\0ping\0\0' >&3 &&
+    timeout 10 head -c 8 <&3 | tail -c 4) 2> /dev/null)" = ping ]
+}
 
 # runs CLASS: whether a server from this tree is running.
 runs() { [ -n "$(java_pids "$1" "$base_dir/")" ]; }
@@ -41,20 +45,23 @@ show_progress() {
   done
 }
 
-# wait_until DESCRIPTION PATTERN LOG COMMAND...: the wait ends early if the process dies.
+# wait_until DESCRIPTION CLASS LOG COMMAND...: fails if the process dies first.
 wait_until() {
-  local what=$1 pattern=$2 log=$3 deadline=$((SECONDS + wait_seconds)) tries=0
+  local what=$1 class=$2 log=$3 deadline=$((SECONDS + wait_seconds)) tries=0
   shift 3
   until "$@"; do
     # The start script needs a moment to become the JVM. Until then, a missing process does not count as dead.
-    if [ $((++tries)) -gt 5 ] && ! runs "$pattern"; then
-      tail -n 15 "$log" >&2
-      die "$what did not start; the lines above from $log say why."
-    fi
+    [ $((++tries)) -le 5 ] || runs "$class" || return 1
     [ $SECONDS -lt $deadline ] || die "$what did not answer within $wait_seconds s; see $log."
     sleep 0.2
   done
   echo "    started"
+}
+
+# did_not_start DESCRIPTION LOG
+did_not_start() {
+  tail -n 15 "$2" >&2
+  die "$1 did not start; the lines above from $2 say why."
 }
 
 # show_modules: reduces Maven's output to the modules and the errors. sed would hold them back in its buffer.
@@ -84,20 +91,29 @@ start_zookeeper() {
     die "port $zk_port is taken by $(holder "$zk_port"), which does not answer as ZooKeeper. Stop it, or set another clientPort in config/zookeeper.properties (and zookeeper.connect in config/server.properties)."
   else
     "$bin_dir/zookeeper-server-start.sh" -daemon config/zookeeper.properties || exit 1
-    wait_until ZooKeeper QuorumPeerMain "$LOG_DIR/zookeeper.out" is_zookeeper localhost "$zk_port"
+    wait_until ZooKeeper QuorumPeerMain "$LOG_DIR/zookeeper.out" is_zookeeper localhost "$zk_port" ||
+      did_not_start ZooKeeper "$LOG_DIR/zookeeper.out"
   fi
+}
+
+# launch_broker [OPTION...]
+launch_broker() {
+  "$bin_dir/kafka-server-start.sh" -daemon config/server.properties "$@" || exit 1
+  wait_until "the broker" ' kafka.Kafka ' "$broker_log" broker_answers
 }
 
 start_broker() {
   say "Broker on $broker (config/server.properties, ZooKeeper at $zk_connect)"
-  if listens "$broker_host" "$broker_port" && answers "$broker" 10; then
+  if broker_answers; then
     echo "    already running"
   elif listens "$broker_host" "$broker_port"; then
     die "port $broker_port is taken by $(holder "$broker_port"), which does not answer as a broker. Stop it, or set another port in 'listeners' of config/server.properties."
-  else
-    "$bin_dir/kafka-server-start.sh" -daemon config/server.properties || exit 1
-    wait_until "the broker" ' kafka.Kafka ' "$LOG_DIR/kafkaServer.out" listens "$broker_host" "$broker_port"
-    answers "$broker" $wait_seconds || die "the broker listens on $broker but does not answer; see $LOG_DIR/kafkaServer.out."
+  elif ! launch_broker; then
+    grep -q "own name cannot be resolved" "$broker_log" || did_not_start "the broker" "$broker_log"
+    # The broker does not choose this itself: in a cluster of several machines, it would send clients to the wrong one.
+    local setting=advertised.listeners=${listener%%:*}://$broker
+    echo "    this machine's name cannot be resolved, so the broker gets --override $setting"
+    launch_broker --override "$setting" || did_not_start "the broker" "$broker_log"
   fi
 }
 
@@ -177,6 +193,7 @@ broker_host=${listener#*://}; broker_host=${broker_host%:*}
 case $broker_host in ''|0.0.0.0) broker_host=localhost ;; esac
 broker=$broker_host:$broker_port
 export LOG_DIR=${LOG_DIR:-$base_dir/logs}
+broker_log=$LOG_DIR/kafkaServer.out
 
 # Errors that go to the same place as the output take the same way, so that they stay in order.
 errors=2
