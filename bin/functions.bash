@@ -55,6 +55,20 @@ java_pids() {
 # listens HOST PORT
 listens() { (exec 3<> "/dev/tcp/$1/$2") 2> /dev/null; }
 
+# print_local_listeners PROTOCOL PORT SETTINGS: prints the listeners of a broker that only this machine reaches. Java binds localhost
+# only as 127.0.0.1, but kcat may try ::1 and give up. So a second listener, IPV6, has that address, unless Java cannot use it or the
+# user's SETTINGS configure listeners.
+print_local_listeners() {
+  if grep -Eq '^[^#]*(listeners|listener\.)' <<< "$3" || [[ $(env) = *preferIPv4Stack=true* ]] ||
+    [[ $(LC_ALL=C "$BASH" -c ": <> /dev/tcp/::1/$2" 2>&1) != *refused* ]]; then
+    echo "listeners=$1://localhost:$2"
+  else
+    echo "listeners=$1://127.0.0.1:$2,IPV6://[::1]:$2"
+    echo "advertised.listeners=$1://localhost:$2,IPV6://localhost:$2"
+    echo "listener.security.protocol.map=$1:$1,IPV6:$1"
+  fi
+}
+
 # is_zookeeper HOST PORT
 is_zookeeper() {
   [ "$( (exec 3<> "/dev/tcp/$1/$2" && printf srvr >&3 && timeout 3 head -c 9 <&3) 2> /dev/null)" = Zookeeper ]
