@@ -463,7 +463,10 @@ if $daemon; then
   # The JVM appends, because log4j also writes to this file, and empties it when it is full.
   (trap '' HUP INT QUIT; exec "$java" "$@") >> "$out_file" 2>&1 < /dev/null &
   # Not in the background, so that the server is the only process that is left.
-  ! $needs_archive || (BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0 make_archive $role) < /dev/null > /dev/null 2>&1 || :
+  if $needs_archive; then
+    echo "Preparing a file that makes later starts of $name faster (once; a few seconds)" >&2
+    (BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0 make_archive $role) < /dev/null > /dev/null 2>&1 || :
+  fi
 else
   ! $needs_archive || (make_archive $role < /dev/null > /dev/null 2>&1 &)
   exec "$java" "$@"
