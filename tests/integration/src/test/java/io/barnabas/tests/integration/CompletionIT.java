@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,7 +41,7 @@ class CompletionIT {
                         "/bin/sh",
                         "PATH",
                         bin + ":" + System.getenv("PATH")),
-                List.of("script", "-qec", shell, "/dev/null"))) {
+                onTerminal(shell))) {
             terminal.say("cd '" + work + "'; set -o emacs; source '" + bin.resolve("completion.sh") + "'\n");
 
             // When / Then
@@ -49,6 +50,12 @@ class CompletionIT {
             complete(terminal, "kafka-acls.sh --resource-pattern-type pre", "fixed");
             complete(terminal, "kafka-avro-console-consumer.sh --consumer.config cli", "ent.properties");
         }
+    }
+
+    private static List<String> onTerminal(String shell) {
+        return OS.LINUX.isCurrentOs()
+                ? List.of("script", "-qc", shell, "/dev/null")
+                : List.of("script", "-q", "/dev/null", "sh", "-c", "exec " + shell);
     }
 
     /** Ctrl-A goes to the start of the line, so that the shell prints the completed line and does not run it. */

@@ -75,10 +75,9 @@ class StartScriptsIT {
             Files.copy(Installation.HOME.resolve("bin").resolve(name), bin.resolve(name));
         }
         Path copy = bin.resolve(script);
-        RunningProcess edit =
-                RunningProcess.start("sed", work, Map.of(), List.of("sed", "-r", "-i", sed, copy.toString()));
+        RunningProcess edit = RunningProcess.start("sed", work, Map.of(), List.of("sed", "-E", sed, copy.toString()));
         assertEquals(0, edit.awaitExit(LIMIT), edit.transcript());
-        return copy;
+        return Files.write(copy, edit.out());
     }
 
     @Test

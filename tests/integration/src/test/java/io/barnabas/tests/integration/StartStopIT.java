@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +58,7 @@ class StartStopIT {
     }
 
     @Test
-    void shouldBeFoundByPs() throws IOException {
+    void shouldBeFoundByPs() {
         try (LocalCluster cluster = LocalCluster.started(work)) {
             String brokerLine = commandLine(cluster.broker());
             assertTrue(brokerLine.contains(" kafka.Kafka "), brokerLine);
@@ -66,9 +67,12 @@ class StartStopIT {
     }
 
     /** Reads what ps reads. ProcessHandle cuts the line after 4 KiB, and the class path is longer in a deep folder. */
-    private static String commandLine(RunningProcess process) throws IOException {
-        return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
-                .replace('\0', ' ');
+    private String commandLine(RunningProcess process) {
+        String functions = Installation.HOME.resolve("bin/functions.bash").toString();
+        List<String> command = List.of("bash", "-c", "source \"$0\"; command_line " + process.pid(), functions);
+        RunningProcess ps = RunningProcess.start("ps", work, Map.of(), command);
+        assertEquals(0, ps.awaitExit(LIMIT), ps::transcript);
+        return String.join("\n", ps.out());
     }
 
     @Test
