@@ -153,7 +153,7 @@ print_summary() {
 It works: ZooKeeper and one broker run on this machine, and '$topic' holds $(grep -c . <<< "$events") events.
 
 ${console:+  console       http://$console in a browser
-}  see them      ps ax | grep -E 'QuorumPeerMain| kafka\.Kafka '
+}  see them      ps axww | grep -E 'QuorumPeerMain| kafka\.Kafka '
   logs          $LOG_DIR/server.log, $LOG_DIR/zookeeper.out
   write         bin/kafka-console-producer.sh --bootstrap-server $broker --topic $topic
   read          bin/kafka-console-consumer.sh --bootstrap-server $broker --topic $topic --from-beginning

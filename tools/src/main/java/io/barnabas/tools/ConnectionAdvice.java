@@ -17,7 +17,7 @@ public final class ConnectionAdvice {
         for (Failure each : failure.failures()) {
             lines.add(cause(each));
         }
-        lines.add("Check that the broker is running (ps ax | grep ' kafka\\.Kafka '), and that --bootstrap-server "
+        lines.add("Check that the broker is running (ps axww | grep ' kafka\\.Kafka '), and that --bootstrap-server "
                 + "names the host"
                 + " and port of 'listeners' in its server.properties (9092 unless changed).");
         return lines;

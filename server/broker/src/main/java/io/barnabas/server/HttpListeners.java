@@ -27,7 +27,7 @@ final class HttpListeners {
         } catch (IOException e) {
             LOG.warn(
                     "/metrics and the health checks are not served: {}. Stop the process that has the port (ss -tlnp shows"
-                            + " it), or change {}. The broker continues without them",
+                            + " it; on macOS: lsof -nP -i), or change {}. The broker continues without them",
                     e.getMessage(),
                     BarnabasConfigs.HTTP_LISTENER);
         } catch (RuntimeException e) {

@@ -181,7 +181,8 @@ public final class KafkaServer {
             throw new StartupException(e.explanation(), e);
         } catch (SocketServerBindException e) {
             throw new StartupException(
-                    e.getMessage() + ". Stop whatever has the port (netstat -tlnp shows it), or change 'listeners'.",
+                    e.getMessage() + ". Stop whatever has the port (netstat -tlnp shows it; on macOS: lsof -nP -i),"
+                            + " or change 'listeners'.",
                     e);
         } catch (IOException e) {
             throw new StartupException(e.getMessage() == null ? e.toString() : e.getMessage(), e);

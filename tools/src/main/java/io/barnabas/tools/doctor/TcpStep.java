@@ -51,7 +51,8 @@ final class TcpStep implements Step {
 
     private static String adviceOn(Server server, IOException failure) {
         if (failure instanceof ConnectException && !(failure instanceof SocketTimeoutException)) {
-            return "Is the broker running (ps ax | grep ' kafka\\.Kafka ')? On which port (netstat -tlnp | grep java)?"
+            return "Is the broker running (ps axww | grep ' kafka\\.Kafka ')?"
+                    + " On which port (netstat -tlnp | grep java; on macOS: lsof -nP -iTCP -sTCP:LISTEN)?"
                     + " The port is set by 'listeners' in server.properties, and is 9092 by default.";
         }
         return "Is the host of " + server + " up, and does a firewall let this port through?";

@@ -96,7 +96,7 @@ final class ZooKeeperStep implements Step {
             return;
         } catch (IOException e) {
             seen.add(server + " " + TcpStep.cause(e, timeoutMs));
-            advice.add("Is ZooKeeper running (ps ax | grep QuorumPeerMain)? On which port (clientPort in"
+            advice.add("Is ZooKeeper running (ps axww | grep QuorumPeerMain)? On which port (clientPort in"
                     + " zookeeper.properties, 2181 unless changed)?");
             return;
         }
