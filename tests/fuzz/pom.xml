@@ -90,6 +90,7 @@
     <profile>
       <id>fuzz</id>
       <properties>
+        <tests.without />
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
       <build>
