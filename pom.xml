@@ -40,9 +40,6 @@
     <!-- The default time limits of one test. TimeLimits, in the protocol's test jar, covers the cases that JUnit leaves out. -->
     <tests.unit.minutes>5</tests.unit.minutes>
     <tests.integration.minutes>15</tests.integration.minutes>
-    <!-- Tests provoke errors, and the code logs them. .mvn/output.bsh prints the output of the tests that have failed. -->
-    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
     <!-- JUnit tags. The first stage runs the tests without one. Each profile of tests/pom.xml runs only those with its own tag. -->
     <tests.only />
     <tests.optional>soak,rolls,comparison,plugins,vault,containers,kubernetes</tests.optional>
