@@ -4,6 +4,7 @@
 name=$1 class=$2
 shift 2
 bin_dir=$(dirname "$0")
+[ ! -L "$0" ] || bin_dir=$(dirname "$(readlink -f "$0")")
 source "$bin_dir/functions.bash"
 base_dir=$(cd "$bin_dir/.." && pwd)
 EXTRA_ARGS=${EXTRA_ARGS-"-name $name"}
