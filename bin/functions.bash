@@ -55,11 +55,13 @@ java_pids() {
 # listens HOST PORT
 listens() { (exec 3<> "/dev/tcp/$1/$2") 2> /dev/null; }
 
-# print_local_listeners PROTOCOL PORT SETTINGS: prints the listeners of a broker that only this machine reaches. Java binds localhost
+# print_local_listeners PROTOCOL PORT SETTINGS [IPV6]: prints the listeners of a broker that only this machine reaches. Java binds localhost
 # only as 127.0.0.1, but kcat may try ::1 and give up. So a second listener, IPV6, has that address, unless Java cannot use it or the
-# user's SETTINGS configure listeners.
+# user's SETTINGS configure listeners. IPV6, true or false, is the choice of the cluster's other brokers.
 print_local_listeners() {
-  if grep -Eq '^[^#]*(listeners|listener\.)' <<< "$3" || [[ $(env) = *preferIPv4Stack=true* ]] ||
+  local configured='listeners|listener\.'
+  [ "${4-}" != true ] || configured='listeners|protocol\.map'
+  if [ "${4-}" = false ] || grep -Eq "^[^#]*($configured)" <<< "$3" || [[ $(env) = *preferIPv4Stack=true* ]] ||
     [[ $(LC_ALL=C "$BASH" -c ": <> /dev/tcp/::1/$2" 2>&1) != *refused* ]]; then
     echo "listeners=$1://localhost:$2"
   else

@@ -95,6 +95,20 @@ class LaptopIT {
         }
     }
 
+    @Test
+    void shouldGiveAnAddedBrokerTheListenersOfTheOthersAndItsOwnFolder() {
+        // Given
+        assumeTrue(run("ip address").contains("::1/128"), "this machine has no IPv6");
+        run("scripts/cluster 1");
+
+        // When
+        run("scripts/cluster 2 --override listener.name.plaintext.max.connections=99 --override \"log.dirs=$PWD/two\"");
+
+        // Then
+        Await.until("both are on ::1", LIMIT, () -> run("kcat -b '[::1]:9092' -L").contains("2 brokers"));
+        run("ls two/meta.properties");
+    }
+
     private int countJvms() {
         return Integer.parseInt(run("pidof java | wc -w"));
     }
