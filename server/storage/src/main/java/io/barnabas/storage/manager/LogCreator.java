@@ -75,6 +75,7 @@ final class LogCreator {
                     log.config().overrides());
             return log;
         } catch (NameCollisionException e) {
+            LOG.error("A log cannot be created: {}", e.getMessage());
             logsWaitForNames = true;
             throw e;
         } catch (IOException e) {
