@@ -1,5 +1,6 @@
 package io.barnabas.storage.file;
 
+import io.barnabas.common.Uuid;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -43,6 +44,22 @@ public final class PlatformFiles {
     /** Gives a file or directory another name in one step. It replaces a file of that name. */
     public static void rename(Path from, Path to) throws IOException {
         change(() -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE), WINDOWS);
+    }
+
+    /**
+     * Lets {@link #rename} take the name of an obsolete file that readers may still have open. Windows cannot replace such a file, and
+     * may keep its name after a deletion. So there it first gets a unique name with the same suffix.
+     */
+    public static void freeName(Path file) throws IOException {
+        if (isOnWindowsDisk(file) && Files.isRegularFile(file)) {
+            Path aside = file.resolveSibling(Uuid.randomUuid() + "-" + file.getFileName());
+            try {
+                rename(file, aside);
+                deleteIfExists(aside);
+            } catch (NoSuchFileException e) {
+                // Another thread has just deleted it.
+            }
+        }
     }
 
     /**
@@ -111,11 +128,16 @@ public final class PlatformFiles {
 
     /** Makes the names in a directory survive a crash of the machine. Windows has no operation for this. */
     public static void flushDirectory(Path directory) throws IOException {
-        if (!WINDOWS) {
+        if (!isOnWindowsDisk(directory)) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);
             }
         }
+    }
+
+    /** Another file system, such as a simulated one, behaves the same on every platform. */
+    private static boolean isOnWindowsDisk(Path path) {
+        return path.getFileSystem().getSeparator().equals("\\");
     }
 
     /**

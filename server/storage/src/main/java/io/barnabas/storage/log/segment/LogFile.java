@@ -241,10 +241,15 @@ final class LogFile {
     }
 
     synchronized void renameTo(Path newPath) throws IOException {
+        boolean isDeletion = newPath.toString().endsWith(LogFileNames.DELETED);
+        if (isDeletion) {
+            // After a compaction or a truncation, an earlier segment with this offset may still await its deletion.
+            PlatformFiles.freeName(newPath);
+        }
         try {
             PlatformFiles.rename(path, newPath);
         } catch (NoSuchFileException e) {
-            if (!newPath.toString().endsWith(LogFileNames.DELETED)) {
+            if (!isDeletion) {
                 throw e;
             }
         }
