@@ -1,5 +1,6 @@
 package io.barnabas.common.config;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -35,8 +36,10 @@ public final class ConfigProviders {
     private static final String ALLOWED_NAMES = "allowlist.pattern";
     /** The system property with which Apache Kafka restricts the classes of providers. */
     private static final String ALLOWED_CLASSES = "org.apache.kafka.automatic.config.providers";
+    /** On Windows, the colon of a drive is part of a path. */
+    private static final String DRIVE = File.separatorChar == '\\' ? "(?:[A-Za-z]:[/\\\\])?" : "";
     /** {@code ${provider:path:key}} or {@code ${provider:key}}. */
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}:]*+):(?:([^}:]*+):)?([^}]*+)}");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}:]*+):(?:(" + DRIVE + "[^}:]*+):)?([^}]*+)}");
 
     /** A source of configuration values outside the file. */
     @FunctionalInterface

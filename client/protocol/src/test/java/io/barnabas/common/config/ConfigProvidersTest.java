@@ -47,6 +47,14 @@ class ConfigProvidersTest {
     }
 
     @Test
+    void shouldTakeADriveAsPartOfThePathOnlyOnWindows() {
+        ConfigException failure = assertThrows(ConfigException.class, () -> resolve("${file:C:/missing:user}"));
+
+        String path = OS.WINDOWS.isCurrentOs() ? "C:/missing" : "C";
+        assertEquals("Could not read properties from file " + path, failure.getMessage());
+    }
+
+    @Test
     void shouldLeaveWhatNoProviderKnows() {
         assertEquals("${other:x}", resolve("${other:x}"));
         assertEquals("${strimzienv:HOME}", resolve("${strimzienv:HOME}"));
