@@ -35,6 +35,7 @@
     <tests.forks>1</tests.forks>
     <!-- Tests are short: the optimizing compiler costs more time than it saves. -->
     <tests.unit.options>-XX:TieredStopAtLevel=1</tests.unit.options>
+    <tests.windows.options />
     <!-- Servers of tests live for seconds: the optimizing compiler costs more than it saves. The long tests run with it. -->
     <tests.server.options>-XX:TieredStopAtLevel=1</tests.server.options>
     <!-- The default time limits of one test. TimeLimits, in the protocol's test jar, covers the cases that JUnit leaves out. -->
@@ -474,7 +475,7 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.only}</groups>
             <excludedGroups>${tests.without}</excludedGroups>
-            <argLine>${tests.unit.options} -XX:+UseSerialGC @{coverage.agent}</argLine>
+            <argLine>${tests.unit.options} ${tests.windows.options} -XX:+UseSerialGC @{coverage.agent}</argLine>
             <systemPropertyVariables>
               <barnabas.test.minutes>${tests.unit.minutes}</barnabas.test.minutes>
               <junit.jupiter.execution.timeout.default>${tests.unit.minutes} m</junit.jupiter.execution.timeout.default>
@@ -767,6 +768,17 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <tests.windows.options>"@${maven.multiModuleProjectDirectory}/.mvn/windows-tests.args"</tests.windows.options>
+      </properties>
+    </profile>
     <!-- The first stage and the tests with @Tag("slow"): every kind of test, without further variants and seeds. -->
     <profile>
       <id>slow</id>
