@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Compares tools with Apache Kafka 3.9.1's commands on command lines that need no broker. The files {@code <tool>.transcript} hold
@@ -32,6 +33,9 @@ public final class Transcripts {
     private static final Pattern HINT = Pattern.compile("(?m)^" + Tool.HINT + ".*\n");
 
     private static final Pattern HELP = Pattern.compile("(^| )--?h");
+    /** How Windows writes the files that the transcripts name, such as {@code /nosuch}. */
+    private static final Pattern MISSING_FILE_ON_WINDOWS = Pattern.compile("(?:[A-Za-z]:)?(\\\\no\\S+)");
+
     private static final Pattern ARGUMENT = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
     private Transcripts() {}
@@ -124,7 +128,11 @@ public final class Transcripts {
         }
     }
 
-    private static void assertText(String expected, String actual) {
+    private static void assertText(String expected, String printed) {
+        String actual = OS.WINDOWS.isCurrentOs()
+                ? MISSING_FILE_ON_WINDOWS.matcher(printed).replaceAll(path -> path.group(1)
+                        .replace('\\', '/'))
+                : printed;
         if (!actual.matches(Pattern.quote(expected).replace("<explanation>", "\\E(?s:.+)\\Q"))) {
             assertEquals(expected, actual);
         }

@@ -22,6 +22,7 @@ import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
@@ -128,7 +129,8 @@ class DumpLogSegmentsTest {
         createKeys(keyFile);
         Path settings = Files.writeString(
                 folder.resolve("server.properties"),
-                "zookeeper.connect=localhost:2181\nbarnabas.encryption.key.file=" + keyFile);
+                "zookeeper.connect=localhost:2181\nbarnabas.encryption.key.file="
+                        + keyFile.toString().replace(File.separatorChar, '/'));
         assertEquals(0, dump("--print-data-log", "--files", files), err);
         String plain = out;
         assertTrue(plain.contains("key: k2 payload: c"), plain);

@@ -23,6 +23,7 @@ import io.barnabas.feature.encryption.KeyFile;
 import io.barnabas.tools.Progress;
 import io.barnabas.tools.ScriptedCluster;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -147,7 +148,7 @@ class EncryptionCommandTest {
 
         assertEquals(1, run("--create-key-file " + file));
 
-        assertPrinted("barnabas.encryption.key.file=" + file);
+        assertPrinted("barnabas.encryption.key.file=" + file.toString().replace(File.separatorChar, '/'));
         assertEquals(content, Files.readString(file));
     }
 

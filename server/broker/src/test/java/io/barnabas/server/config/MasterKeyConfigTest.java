@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.config.ConfigException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class MasterKeyConfigTest {
         List<String> refusals = config(expand(settings)).refusals();
 
         assertEquals(1, refusals.size(), refusals.toString());
-        assertTrue(refusals.get(0).contains(expand(reason)), refusals.get(0));
+        assertTrue(refusals.get(0).replace(File.separatorChar, '/').contains(expand(reason)), refusals.get(0));
         assertFalse(refusals.get(0).contains("pa55word"), refusals.get(0));
     }
 

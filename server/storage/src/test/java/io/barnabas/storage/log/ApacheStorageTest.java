@@ -111,7 +111,7 @@ class ApacheStorageTest {
             }
             assertEquals(next, theirs.readNextOffset());
             assertEquals(ours.maxTimestampSoFar().timestamp(), theirs.maxTimestampSoFar());
-            theirs.log().closeHandlers();
+            theirs.close();
         }
         assertEquals(end, next);
         assertEquals(

@@ -59,10 +59,14 @@ class StoreSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"file:///mnt/a b", "file:///mnt/a%20b/", "file:///mnt/x/../a b"})
-    void shouldFindTheFolder(String url) {
+    @ValueSource(strings = {"mnt/a b", "mnt/a%20b/", "mnt/x/../a b"})
+    void shouldFindTheFolder(String path) {
+        // On Windows the root includes a drive.
+        Path root = Path.of("/").toAbsolutePath();
+        String url = root.toUri() + path;
+
         assertEquals(
-                Optional.of(Path.of("/mnt/a b")),
+                Optional.of(root.resolve("mnt/a b")),
                 StoreSettings.parse(Map.of("url", url), "").folder());
     }
 

@@ -11,6 +11,7 @@ import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -71,7 +72,7 @@ public final class SingleTest {
 
     private static void list(Path root, Path folder, Set<String> found) throws IOException {
         for (Path child : children(folder)) {
-            String name = root.relativize(child).toString();
+            String name = root.relativize(child).toString().replace(File.separatorChar, '/');
             if (!name.contains("/src/") && GENERATED.matcher(name).matches()) {
                 continue;
             }
