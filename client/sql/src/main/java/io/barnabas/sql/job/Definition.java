@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.barnabas.sql.format.TopicFormat;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -69,6 +70,10 @@ record Definition(String plan, Map<String, TopicFormat> formats, Map<String, Str
     }
 
     private static void flush(Path path) throws IOException {
+        if (File.separatorChar == '\\' && Files.isDirectory(path)) {
+            // Windows has no operation for this.
+            return;
+        }
         try (FileChannel channel = FileChannel.open(path)) {
             channel.force(true);
         }
