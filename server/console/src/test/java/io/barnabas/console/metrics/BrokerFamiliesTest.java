@@ -35,8 +35,8 @@ class BrokerFamiliesTest {
         }
     };
     private final LogDir dir = new LogDir(
-            Path.of("/data"),
-            new DiskSpace("/data", volume, RESERVE, Time.SYSTEM),
+            Path.of("data"),
+            new DiskSpace("data", volume, RESERVE, Time.SYSTEM),
             LogEnvironment.SYSTEM.pools()::create);
 
     @Test
@@ -60,9 +60,9 @@ class BrokerFamiliesTest {
     void shouldShowTheRoomInLogDirectories() throws IOException {
         dir.space().look();
         assertDisk(
-                "kafka_log_directory_free_bytes{logDirectory=\"/data\"} 700",
-                "kafka_log_directory_refuses_writes{logDirectory=\"/data\"} 0",
-                "kafka_log_directory_total_bytes{logDirectory=\"/data\"} 1000");
+                "kafka_log_directory_free_bytes{logDirectory=\"data\"} 700",
+                "kafka_log_directory_refuses_writes{logDirectory=\"data\"} 0",
+                "kafka_log_directory_total_bytes{logDirectory=\"data\"} 1000");
     }
 
     @Test
@@ -70,16 +70,16 @@ class BrokerFamiliesTest {
         usableBytes = RESERVE - 1;
         dir.space().look();
         assertDisk(
-                "kafka_log_directory_free_bytes{logDirectory=\"/data\"} 49",
-                "kafka_log_directory_refuses_writes{logDirectory=\"/data\"} 1",
-                "kafka_log_directory_total_bytes{logDirectory=\"/data\"} 1000");
+                "kafka_log_directory_free_bytes{logDirectory=\"data\"} 49",
+                "kafka_log_directory_refuses_writes{logDirectory=\"data\"} 1",
+                "kafka_log_directory_total_bytes{logDirectory=\"data\"} 1000");
     }
 
     @Test
     void shouldShowThatAFailedDirectoryRefusesWrites() throws IOException {
         dir.space().look();
         dir.failed("Writing failed", new IOException("Input/output error"));
-        assertDisk("kafka_log_directory_refuses_writes{logDirectory=\"/data\"} 1");
+        assertDisk("kafka_log_directory_refuses_writes{logDirectory=\"data\"} 1");
     }
 
     private void assertDisk(String... expected) throws IOException {

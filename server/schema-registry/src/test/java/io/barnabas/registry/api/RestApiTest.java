@@ -33,7 +33,8 @@ class RestApiTest {
     void setUp(@TempDir Path dir) throws IOException {
         Path users = Files.writeString(dir.resolve("users"), "ann: secret, admin\nbob: secret, guest\n");
         String section = "Registry { org.eclipse.jetty.jaas.spi.PropertyFileLoginModule required file=\"%s\"; };";
-        Path jaas = Files.writeString(dir.resolve("jaas.conf"), section.formatted(users));
+        String path = users.toString().replace('\\', '/');
+        Path jaas = Files.writeString(dir.resolve("jaas.conf"), section.formatted(path));
         System.setProperty(JaasConfig.FILE_PROPERTY, jaas.toString());
     }
 
