@@ -2,6 +2,7 @@ package io.barnabas.coordination.zookeeper;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -109,6 +110,12 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     public void close() {
         connections.shutdown();
         server.shutdown(true);
+        try {
+            // The server leaves its transaction log open, and Windows could not delete it.
+            server.getTxnLogFactory().close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Writes neither transactions nor snapshots. */
