@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualTime;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.metrics.Readings;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -16,6 +18,7 @@ class SlowSendersTest {
     private static final byte[] REQUEST = TestClient.produce(1, 1_000_000);
     private static final int STEP = 70_000;
 
+    private final Metrics metrics = new Metrics();
     private final ManualTime time = new ManualTime();
     private final TestSocketServer broker = new TestSocketServer.Builder()
             .requestLimits(new RequestLimits(100 << 20, 1 << 20))
@@ -26,9 +29,10 @@ class SlowSendersTest {
 
     @BeforeEach
     void fillTheMemory() {
-        waiting.send(REQUEST, 0, 20_000);
+        broker.server.metrics().register(metrics);
+        deliver(waiting, 0, 20_000);
         await(() -> broker.queuedRequestBytes() == 64 * 1024);
-        admitted.send(REQUEST, 0, STEP);
+        deliver(admitted, 0, STEP);
         await(() -> broker.queuedRequestBytes() == 64 * 1024 + REQUEST.length);
         waiting.send(REQUEST, 20_000, STEP - 20_000);
         await(() -> broker.waitingRequests() == 1);
@@ -42,6 +46,24 @@ class SlowSendersTest {
         broker.close();
     }
 
+    /** Waits until the broker has read the bytes. Otherwise the test's seconds could pass while they are still in the socket. */
+    private void deliver(TestClient client, int offset, int length) {
+        long expected = receivedBytes() + length;
+        client.send(REQUEST, offset, length);
+        await(() -> receivedBytes() >= expected);
+    }
+
+    private long receivedBytes() {
+        String total = "incoming-byte-total";
+        long[] sum = {0};
+        metrics.forEach((name, metric) -> {
+            if (metric instanceof Readings readings && readings.attributes().containsKey(total)) {
+                sum[0] += ((Number) readings.attributes().get(total).value()).longValue();
+            }
+        });
+        return sum[0];
+    }
+
     private static void finish(TestClient client, int sentBytes) {
         client.send(REQUEST, sentBytes, REQUEST.length - sentBytes);
         client.receive();
@@ -51,7 +73,7 @@ class SlowSendersTest {
     void shouldServeASlowSenderAndOneThatWaitsForIt() {
         // When
         for (int second = 1; second < 10; second++) {
-            admitted.send(REQUEST, second * STEP, STEP);
+            deliver(admitted, second * STEP, STEP);
             broker.sweep(time, 1);
         }
 
