@@ -105,7 +105,8 @@ class LaptopIT {
         run("scripts/cluster 2 --override listener.name.plaintext.max.connections=99 --override \"log.dirs=$PWD/two\"");
 
         // Then
-        Await.until("both are on ::1", LIMIT, () -> run("kcat -b '[::1]:9092' -L").contains("2 brokers"));
+        Await.until(
+                "both are on ::1", LIMIT, () -> run("kcat -b '[::1]:9092' -L").contains("2 brokers"));
         run("ls two/meta.properties");
     }
 
