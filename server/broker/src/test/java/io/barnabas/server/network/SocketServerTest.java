@@ -39,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -117,6 +118,7 @@ public class SocketServerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldServeSmallRequestsByTheThousand() throws InterruptedException {
         // Given
         int requests = 50_000;
