@@ -264,7 +264,7 @@ final class ControllerTerm {
     /** Called when the configuration of one topic has changed, or of all if it is empty. */
     void onConfigChanged(Optional<String> topic) {
         if (kafka != null) {
-            electionSettings.onConfigChanged(topic);
+            electionSettings.onConfigChanged(topic, busy);
         }
     }
 
@@ -329,6 +329,7 @@ final class ControllerTerm {
 
     /** Starts the work that grows with the cluster, after the partitions of a failed broker are decided. */
     private void betweenEvents() {
+        electionSettings.afterEvent();
         if (!watching) {
             watching = true;
             watcher.start(

@@ -3,20 +3,51 @@ package io.barnabas.coordination.controller;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.controller.ControllerEvent;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads the settings on which elections depend, and submits the events that follow: a lower min.insync.replicas, and
  * unclean.leader.election.enable. All methods run on the controller's thread.
  */
-record ElectionSettings(
-        TermContext term, UncleanElectionConfig uncleanElection, DurabilityReader durability, LogEndQueries logEnds) {
+final class ElectionSettings {
+    private final TermContext term;
+    private final UncleanElectionConfig uncleanElection;
+    private final DurabilityReader durability;
+    private final LogEndQueries logEnds;
+    private final Set<Optional<String>> changedDuringEvent = new LinkedHashSet<>();
 
-    /** Checks for elections after the configuration of one topic has changed, or of all if it is empty. */
-    void onConfigChanged(Optional<String> topic) {
-        checkMinIsr(topic);
+    ElectionSettings(
+            TermContext term,
+            UncleanElectionConfig uncleanElection,
+            DurabilityReader durability,
+            LogEndQueries logEnds) {
+        this.term = term;
+        this.uncleanElection = uncleanElection;
+        this.durability = durability;
+        this.logEnds = logEnds;
+    }
+
+    /**
+     * Checks for elections after the configuration of one topic has changed, or of all if it is empty.
+     *
+     * @param duringEvent whether an event waits for the store. It may be writing eligible replicas with the old min.insync.replicas, which
+     *     the state does not show yet
+     */
+    void onConfigChanged(Optional<String> topic, boolean duringEvent) {
+        if (duringEvent) {
+            changedDuringEvent.add(topic);
+        } else {
+            checkMinIsr(topic);
+        }
         maybeElectUncleanly(term.kafka().uncleanElectionCandidates(topic));
+    }
+
+    void afterEvent() {
+        changedDuringEvent.forEach(this::checkMinIsr);
+        changedDuringEvent.clear();
     }
 
     /** Checks the partitions with eligible replicas of one topic, or of all if it is empty. */

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 
@@ -67,6 +68,9 @@ abstract class ControllerFixture {
     /** Set before a broker joins; 0 for no limit. */
     int maxTopicBytes;
 
+    /** Set before a broker joins: its write of {@link #ELIGIBLE} gets no response until this completes. */
+    CompletableFuture<Void> eligibleResponse;
+
     ClusterCoordination join(int id) {
         return join(id, new BrokerStart(minIsr, List.of(clean("/a", -1), clean("/b", -1)), List.of()));
     }
@@ -89,12 +93,12 @@ abstract class ControllerFixture {
                 Time.SYSTEM,
                 bound -> 0,
                 Uuid::randomUuid,
-                e -> java.util.concurrent.CompletableFuture.completedFuture(finding),
+                e -> CompletableFuture.completedFuture(finding),
                 new NoRegistrationMemory(),
                 new SystemThreads(),
                 metrics.get(id));
         ClusterCoordination cluster = new StoreClusterCoordination(
-                maxTopicBytes == 0 ? connect() : limited(connect()),
+                maxTopicBytes == 0 && eligibleResponse == null ? connect() : limited(connect()),
                 environment,
                 new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
         started.add(cluster);
@@ -191,15 +195,23 @@ abstract class ControllerFixture {
         Await.value(store.multi(List.of(write)));
     }
 
-    /** A store whose znodes of topics are limited to {@link #maxTopicBytes}. */
+    /** A store whose znodes of topics are limited to {@link #maxTopicBytes}, and that awaits {@link #eligibleResponse}. */
     private MetadataStore limited(MetadataStore store) {
         InvocationHandler handler = (proxy, method, args) -> {
-            if (method.getName().equals("refusal")
+            if (maxTopicBytes > 0
+                    && method.getName().equals("refusal")
                     && ((List<?>) args[0]).get(1) instanceof Write.SetData set
                     && set.data().length > maxTopicBytes) {
                 return Optional.of(new ApiException(Errors.INVALID_REQUEST, "too large"));
             }
-            return method.invoke(store, args);
+            Object result = method.invoke(store, args);
+            if (eligibleResponse != null
+                    && method.getName().equals("multi")
+                    && ((List<?>) args[0])
+                            .stream().anyMatch(write -> ((Write) write).path().equals(ELIGIBLE))) {
+                return eligibleResponse.thenCompose(nothing -> (CompletableFuture<?>) result);
+            }
+            return result;
         };
         return (MetadataStore)
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MetadataStore.class}, handler);

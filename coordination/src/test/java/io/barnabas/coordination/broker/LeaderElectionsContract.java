@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests the controller's reads and writes for elections and eligible replicas. */
@@ -136,6 +137,29 @@ abstract class LeaderElectionsContract extends ControllerFixture {
         Await.value(clusters.get(2)
                 .configStore()
                 .alter(ConfigEntity.topic("t"), old -> Map.of("min.insync.replicas", "1")));
+
+        // Then
+        Await.until("no replica is eligible", () -> !exists(store, ELIGIBLE));
+    }
+
+    @Test
+    void shouldNoticeAMinimumThatIsLoweredWhileEligibleReplicasAreWritten() {
+        // Given
+        minIsr = 2;
+        eligibleResponse = new CompletableFuture<>();
+        controllerOfT();
+        MetadataStore store = connect();
+        clusters.get(1).close();
+        Await.until("broker 1 is eligible", () -> exists(store, ELIGIBLE));
+
+        // When: the controller's own listener is called before this one
+        Map<String, String> lowered = Map.of("min.insync.replicas", "1");
+        clusters.get(0).configStore().addListener((entity, overrides) -> {
+            if (overrides.equals(lowered)) {
+                eligibleResponse.complete(null);
+            }
+        });
+        Await.value(clusters.get(2).configStore().alter(ConfigEntity.topic("t"), old -> lowered));
 
         // Then
         Await.until("no replica is eligible", () -> !exists(store, ELIGIBLE));
