@@ -93,7 +93,7 @@ class SqlIT {
         try (LocalStack stack = new LocalStack(work)) {
             // Given: the broker holds each fetch for 6 s, and is paused at first
             stack.run("start", "kafka");
-            produce(stack.bootstrap(), 0);
+            produce(stack.bootstrap(), System.currentTimeMillis());
             Path slow = Files.writeString(
                     work.resolve("slow.properties"), "fetch.min.bytes=100000\nfetch.max.wait.ms=6000");
             RunningProcess.signal(stack.pid("kafka"), "STOP");
