@@ -2,6 +2,7 @@
 
 import threading
 import time
+from contextlib import closing
 
 from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, KafkaError, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import (AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource, NewPartitions, NewTopic,
@@ -50,7 +51,8 @@ class Sender:
             raise KafkaException(errors[0])
 
     def close(self):
-        self.producer.flush(5)
+        self.producer.purge()  # otherwise close waits for records that a refused client cannot send
+        self.producer.close()
 
 
 class Member(threading.Thread):
@@ -97,8 +99,8 @@ class Confluent:
     def produce(self, topic, records, codec="none", idempotent=False, limit=1_000_000):
         sender = Sender(self.connection, topic, **{
             "compression.type": codec, "enable.idempotence": idempotent, "message.max.bytes": limit})
-        sender.send(records)
-        sender.close()
+        with closing(sender):
+            sender.send(records)
 
     def producer(self, topic):
         return Sender(self.connection, topic, **{"enable.idempotence": True})
@@ -219,7 +221,8 @@ class Confluent:
         return self.admin.delete_records([asked])[asked].result(TIMEOUT).low_watermark
 
     def close(self):
-        """Nothing is held but the admin client."""
+        """A refused client reconnects until it is destroyed. A TLS handshake during the exit crashes the process."""
+        self.admin.__exit__(None, None, None)  # it has no close
 
 
 run(Confluent)
