@@ -8,7 +8,7 @@ import io.barnabas.feature.tier.StoreCalls;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.link.BrokerLinks;
-import io.barnabas.server.replica.PartitionLogs;
+import io.barnabas.server.replica.logs.PartitionLogs;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.manager.LogManager;

@@ -39,7 +39,7 @@ import io.barnabas.server.handler.security.SaslHandshakeHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
-import io.barnabas.server.replica.UnpackingQueue;
+import io.barnabas.server.replica.hosted.UnpackingQueue;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;

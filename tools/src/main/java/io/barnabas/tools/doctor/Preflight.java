@@ -21,7 +21,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
 import io.barnabas.server.config.RemoteLogMetadataConfig;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
-import io.barnabas.server.replica.TieredTopics;
+import io.barnabas.server.replica.logs.TieredTopics;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.security.plugin.LoginAdapter;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.barnabas.server.fetch;
 
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.replica.FetchPartition;
-import io.barnabas.server.replica.FetchSubscription;
+import io.barnabas.server.replica.reads.FetchPartition;
+import io.barnabas.server.replica.reads.FetchSubscription;
 import java.util.List;
 
 /**

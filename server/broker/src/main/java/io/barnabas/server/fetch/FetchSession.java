@@ -2,8 +2,8 @@ package io.barnabas.server.fetch;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
-import io.barnabas.server.replica.FetchPartition;
-import io.barnabas.server.replica.FetchSubscription;
+import io.barnabas.server.replica.reads.FetchPartition;
+import io.barnabas.server.replica.reads.FetchSubscription;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchRequestData.ForgottenTopic;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.replica.FetchPartition;
+import io.barnabas.server.replica.reads.FetchPartition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Records;
 import io.barnabas.partition.FollowerLog;
-import io.barnabas.server.replica.OwnedPartition;
+import io.barnabas.server.replica.hosted.OwnedPartition;
 import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import java.util.concurrent.CompletableFuture;

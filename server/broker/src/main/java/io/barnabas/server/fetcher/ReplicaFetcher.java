@@ -15,7 +15,7 @@ import io.barnabas.server.fetcher.FollowedPartition.Phase;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
-import io.barnabas.server.replica.OwnedPartition;
+import io.barnabas.server.replica.hosted.OwnedPartition;
 import io.barnabas.storage.log.DiskFullException;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.partition.Offline;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.hosted.HostedPartition;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,6 +2,10 @@ package io.barnabas.server.replica;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.replica.hosted.HostedPartition;
+import io.barnabas.server.replica.waiting.DelayedOperation;
+import io.barnabas.server.replica.waiting.RequestTimer;
+import io.barnabas.server.replica.waiting.WaitCounter;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -42,12 +46,12 @@ final class DelayedDeleteRecords extends DelayedOperation {
     }
 
     @Override
-    boolean isAbandoned() {
+    protected boolean isAbandoned() {
         return false;
     }
 
     @Override
-    void onComplete() {
+    protected void onComplete() {
         try {
             long lowWatermark = hosted.partition().lowWatermark();
             if (lowWatermark >= offset) {

@@ -18,6 +18,36 @@ import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.partition.Offline;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.hosted.HostedPartition;
+import io.barnabas.server.replica.hosted.PartitionAppend;
+import io.barnabas.server.replica.hosted.PartitionListener;
+import io.barnabas.server.replica.hosted.PartitionOwner;
+import io.barnabas.server.replica.hosted.PartitionRegistry;
+import io.barnabas.server.replica.hosted.PartitionWatch;
+import io.barnabas.server.replica.hosted.ProduceOperation;
+import io.barnabas.server.replica.hosted.ProducerMemory;
+import io.barnabas.server.replica.hosted.RefusedFirstBatches;
+import io.barnabas.server.replica.hosted.TransactionMarkerOperation;
+import io.barnabas.server.replica.logs.DiskQueries;
+import io.barnabas.server.replica.logs.LogDirMoves;
+import io.barnabas.server.replica.logs.PartitionLogs;
+import io.barnabas.server.replica.reads.AwaitedFollowers;
+import io.barnabas.server.replica.reads.FetchOperation;
+import io.barnabas.server.replica.reads.FetchPartition;
+import io.barnabas.server.replica.reads.ReplicaReader;
+import io.barnabas.server.replica.roles.DamagedReplicas;
+import io.barnabas.server.replica.roles.DelayedChanges;
+import io.barnabas.server.replica.roles.DiskSteps;
+import io.barnabas.server.replica.roles.LeaderAndIsrApplier;
+import io.barnabas.server.replica.roles.OtherReplicas;
+import io.barnabas.server.replica.roles.ReplicaFetchers;
+import io.barnabas.server.replica.roles.ReplicaStopper;
+import io.barnabas.server.replica.roles.StalledReplicas;
+import io.barnabas.server.replica.roles.WaitingRoles;
+import io.barnabas.server.replica.traffic.BrokerTraffic;
+import io.barnabas.server.replica.traffic.TrafficMetric;
+import io.barnabas.server.replica.waiting.RequestTimer;
+import io.barnabas.server.replica.waiting.WaitCounter;
 import io.barnabas.storage.log.DiskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,7 +182,7 @@ public final class ReplicaManager {
         return producerMemory.coordinators();
     }
 
-    ProducerMemory producerMemory() {
+    public ProducerMemory producerMemory() {
         return producerMemory;
     }
 
@@ -491,7 +521,7 @@ public final class ReplicaManager {
         partitions.forEach((tp, hosted) -> action.accept(hosted.partition()));
     }
 
-    void forEachHosted(BiConsumer<TopicPartition, HostedPartition> action) {
+    public void forEachHosted(BiConsumer<TopicPartition, HostedPartition> action) {
         partitions.forEach(action);
     }
 

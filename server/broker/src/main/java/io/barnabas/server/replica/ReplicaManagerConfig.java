@@ -4,6 +4,7 @@ import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.TransactionConfigs;
+import io.barnabas.server.replica.reads.RackAwareReplicaSelector;
 
 /**
  * The settings of {@link ReplicaManager}.

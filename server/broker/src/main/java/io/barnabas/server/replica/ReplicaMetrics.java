@@ -5,6 +5,8 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Offline;
 import io.barnabas.server.metrics.PartitionMetric;
+import io.barnabas.server.replica.hosted.HostedPartition;
+import io.barnabas.server.replica.hosted.PartitionRegistry;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;

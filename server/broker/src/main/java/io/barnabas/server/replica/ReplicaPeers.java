@@ -1,6 +1,7 @@
 package io.barnabas.server.replica;
 
 import io.barnabas.server.quota.ReplicationQuotaManager;
+import io.barnabas.server.replica.roles.ReplicaFetchers;
 import java.util.function.LongSupplier;
 
 /**

@@ -16,7 +16,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartit
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.replica.FetchPartition;
+import io.barnabas.server.replica.reads.FetchPartition;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,9 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.InMemoryLog;
-import io.barnabas.server.replica.PartitionLogs.LastBatch;
+import io.barnabas.server.replica.logs.LogMove;
+import io.barnabas.server.replica.logs.PartitionLogs;
+import io.barnabas.server.replica.logs.PartitionLogs.LastBatch;
 import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.PartitionLog;
@@ -25,10 +27,10 @@ import java.util.function.Predicate;
 /** Logs in memory. */
 public final class FakeLogs implements PartitionLogs {
     final Map<TopicPartition, InMemoryLog> logs = new HashMap<>();
-    final Set<TopicPartition> broken = new HashSet<>();
-    final Set<TopicPartition> loading = new HashSet<>();
-    final List<TopicPartition> wanted = new ArrayList<>();
-    final List<TopicPartition> deleted = new ArrayList<>();
+    public final Set<TopicPartition> broken = new HashSet<>();
+    public final Set<TopicPartition> loading = new HashSet<>();
+    public final List<TopicPartition> wanted = new ArrayList<>();
+    public final List<TopicPartition> deleted = new ArrayList<>();
     final Set<String> prepared = new HashSet<>();
     final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
     final List<TopicPartition> setAside = new ArrayList<>();
@@ -38,16 +40,16 @@ public final class FakeLogs implements PartitionLogs {
     LastBatch lastBatch;
 
     /** The number of deleted logs at each flush. */
-    final List<Integer> flushedDeletions = new ArrayList<>();
+    public final List<Integer> flushedDeletions = new ArrayList<>();
 
     /** If set, the log of every partition. */
-    PartitionLog given;
+    public PartitionLog given;
 
     /** Runs when a log has been looked up, before the caller gets it. */
-    Runnable afterLookUp = () -> {};
+    public Runnable afterLookUp = () -> {};
 
     /** If set, every directory exists, and this is the move into it. */
-    LogMove move;
+    public LogMove move;
 
     @Override
     public List<LogDirAtStart> atStart() {

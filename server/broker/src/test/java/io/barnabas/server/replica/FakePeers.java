@@ -2,16 +2,18 @@ package io.barnabas.server.replica;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.server.replica.hosted.OwnedPartition;
+import io.barnabas.server.replica.roles.ReplicaFetchers;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Remembers what the fetchers are told and what is proposed to the controller. */
-final class FakePeers implements ReplicaFetchers, InSyncReplicas {
+public final class FakePeers implements ReplicaFetchers, InSyncReplicas {
     /** A proposal, and where the test answers it. */
     record Proposed(Proposal proposal, Verdict verdict) {}
 
     /** {@code follow orders-0 of 1 in epoch 3}, {@code unfollow orders-0}. */
-    final List<String> notified = new ArrayList<>();
+    public final List<String> notified = new ArrayList<>();
 
     final List<Proposed> proposals = new ArrayList<>();
 

@@ -2,6 +2,8 @@ package io.barnabas.server.replica;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.server.replica.hosted.OwnedPartition;
+import io.barnabas.server.replica.roles.ReplicaFetchers;
 
 /** Fetches nothing. */
 public final class NoFetchers implements ReplicaFetchers {

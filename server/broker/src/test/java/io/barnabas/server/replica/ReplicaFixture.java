@@ -15,6 +15,15 @@ import io.barnabas.partition.InMemoryLog;
 import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.quota.ReplicationQuotaManager;
+import io.barnabas.server.replica.hosted.PartitionAppend;
+import io.barnabas.server.replica.hosted.ProduceOperation;
+import io.barnabas.server.replica.reads.FetchAccess;
+import io.barnabas.server.replica.reads.FetchOperation;
+import io.barnabas.server.replica.reads.FetchParams;
+import io.barnabas.server.replica.reads.FetchPartition;
+import io.barnabas.server.replica.reads.FetchSubscription;
+import io.barnabas.server.replica.reads.PartitionRead;
+import io.barnabas.server.replica.waiting.RequestTimer;
 import io.barnabas.storage.log.FetchIsolation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,25 +31,25 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /** A replica manager of broker 0 over logs in memory, and the requests tests make of it. */
-final class ReplicaFixture {
-    static final long STATE_BYTES = 64 * 20 * 206;
-    static final Uuid TOPIC_ID = new Uuid(3, 4);
+public final class ReplicaFixture {
+    public static final long STATE_BYTES = 64 * 20 * 206;
+    public static final Uuid TOPIC_ID = new Uuid(3, 4);
 
-    final FakeLogs logs = new FakeLogs();
-    final ManualLoop loop = new ManualLoop();
-    final MetadataCache metadataCache = new MetadataCache();
-    long brokerEpoch = 50;
-    long nowMs = 1_000_000;
+    public final FakeLogs logs = new FakeLogs();
+    public final ManualLoop loop = new ManualLoop();
+    public final MetadataCache metadataCache = new MetadataCache();
+    public long brokerEpoch = 50;
+    public long nowMs = 1_000_000;
     /** Whether produced records wait for the end of the event loop's turn. */
-    boolean endsTurns;
+    public boolean endsTurns;
     /** Whether there is memory for requests that wait for a disk. */
     boolean hasRoomToWait = true;
 
-    final FakePeers peers = new FakePeers();
+    public final FakePeers peers = new FakePeers();
     final ReplicationQuotaManager leaderQuota = new ReplicationQuotaManager(11, 1_000, () -> nowMs);
     final ReplicationQuotaManager alterLogDirsQuota = new ReplicationQuotaManager(11, 1_000, () -> nowMs);
-    final Metrics metrics = new Metrics();
-    final ReplicaManager manager = new ReplicaManager(
+    public final Metrics metrics = new Metrics();
+    public final ReplicaManager manager = new ReplicaManager(
             new ReplicaManagerConfig(0, 30_000, true, 900_000, HeapShare.fixed(STATE_BYTES)),
             logs,
             metadataCache,
@@ -73,11 +82,11 @@ final class ReplicaFixture {
     }
 
     /** Leads these partitions of topic {@code orders} with this in-sync set. */
-    void lead(List<Integer> isr, int... partitions) {
+    public void lead(List<Integer> isr, int... partitions) {
         manager.becomeLeaderOrFollower(leaderAndIsr(1, 0, 0, isr, partitions), (short) 7);
     }
 
-    static LeaderAndIsrRequestData leaderAndIsr(
+    public static LeaderAndIsrRequestData leaderAndIsr(
             int controllerEpoch, int leader, int leaderEpoch, List<Integer> isr, int... partitions) {
         LeaderAndIsrTopicState topic =
                 new LeaderAndIsrTopicState().setTopicName("orders").setTopicId(TOPIC_ID);
@@ -98,12 +107,12 @@ final class ReplicaFixture {
         return request;
     }
 
-    InMemoryLog log(int partition) {
+    public InMemoryLog log(int partition) {
         return logs.logs.get(new TopicPartition("orders", partition));
     }
 
     /** Produces one record to each of these partitions. */
-    Produce produce(int acks, int... partitions) {
+    public Produce produce(int acks, int... partitions) {
         Produce produce = new Produce(acks);
         for (int partition : partitions) {
             produce.add("orders", partition, Batches.of("value"));
@@ -113,11 +122,11 @@ final class ReplicaFixture {
     }
 
     /** Fetches these partitions from offset 0. */
-    Fetch fetch(int maxWaitMs, int minBytes, int... partitions) {
+    public Fetch fetch(int maxWaitMs, int minBytes, int... partitions) {
         return fetch(consumer(maxWaitMs, minBytes), 0, partitions);
     }
 
-    Fetch fetch(FetchParams params, long offset, int... partitions) {
+    public Fetch fetch(FetchParams params, long offset, int... partitions) {
         List<FetchPartition> wanted = new ArrayList<>();
         for (int partition : partitions) {
             wanted.add(position(partition, offset, 1_000_000));
@@ -125,7 +134,7 @@ final class ReplicaFixture {
         return fetch(params, wanted);
     }
 
-    Fetch fetch(FetchParams params, List<FetchPartition> wanted) {
+    public Fetch fetch(FetchParams params, List<FetchPartition> wanted) {
         Fetch fetch = new Fetch(params, wanted);
         manager.fetchRecords(fetch);
         return fetch;
@@ -135,11 +144,11 @@ final class ReplicaFixture {
         return new FetchParams(-1, -1, maxWaitMs, minBytes, 50_000_000, FetchIsolation.HIGH_WATERMARK, true, null);
     }
 
-    static FetchParams follower(int brokerId) {
+    public static FetchParams follower(int brokerId) {
         return new FetchParams(brokerId, -1, 500, 1, 50_000_000, FetchIsolation.LOG_END, true, null);
     }
 
-    static FetchPartition position(int partition, long offset, int maxBytes) {
+    public static FetchPartition position(int partition, long offset, int maxBytes) {
         FetchPartition position = new FetchPartition("orders", TOPIC_ID, partition);
         position.update(new FetchRequestData.FetchPartition()
                 .setPartition(partition)
@@ -149,14 +158,14 @@ final class ReplicaFixture {
     }
 
     /** A Produce request that remembers how it ended. */
-    final class Produce extends ProduceOperation {
+    public final class Produce extends ProduceOperation {
         int released;
         boolean waitsForDisk;
-        int completed;
+        public int completed;
         boolean abandoned;
-        String user = "";
+        public String user = "";
 
-        Produce(int acks) {
+        public Produce(int acks) {
             super((short) acks, 1000, loop, 1);
         }
 
@@ -167,11 +176,11 @@ final class ReplicaFixture {
 
         /** Most tests look at one request at a time. */
         @Override
-        Executor turnEnd() {
+        protected Executor turnEnd() {
             return endsTurns ? super.turnEnd() : Runnable::run;
         }
 
-        List<Errors> errors() {
+        public List<Errors> errors() {
             return appends().stream().map(PartitionAppend::error).toList();
         }
 
@@ -198,9 +207,9 @@ final class ReplicaFixture {
     }
 
     /** A Fetch request that remembers how it ended. */
-    final class Fetch extends FetchOperation {
+    public final class Fetch extends FetchOperation {
         PartitionRead[] reads;
-        int completed;
+        public int completed;
         boolean abandoned;
 
         Fetch(FetchParams params, List<FetchPartition> wanted) {
@@ -212,11 +221,11 @@ final class ReplicaFixture {
             return active;
         }
 
-        List<Errors> errors() {
+        public List<Errors> errors() {
             return Arrays.stream(reads).map(PartitionRead::error).toList();
         }
 
-        List<Boolean> withRecords() {
+        public List<Boolean> withRecords() {
             return Arrays.stream(reads).map(read -> read.sizeInBytes() > 0).toList();
         }
 

@@ -17,6 +17,8 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.Batches;
 import io.barnabas.partition.Leader;
+import io.barnabas.server.replica.reads.FetchParams;
+import io.barnabas.server.replica.reads.FetchPartition;
 import io.barnabas.storage.log.FetchIsolation;
 import java.util.List;
 import org.junit.jupiter.api.Test;

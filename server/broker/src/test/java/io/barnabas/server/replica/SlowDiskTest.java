@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.ManualLoop;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.replica.hosted.PartitionOwner;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.ReplicaAssignment;
-import io.barnabas.server.replica.PartitionLogs.LastBatch;
+import io.barnabas.server.replica.logs.PartitionLogs.LastBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

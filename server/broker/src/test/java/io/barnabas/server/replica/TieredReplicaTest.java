@@ -3,6 +3,7 @@ package io.barnabas.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.replica.reads.PartitionRead;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

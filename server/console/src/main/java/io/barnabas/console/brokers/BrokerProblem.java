@@ -2,7 +2,7 @@ package io.barnabas.console.brokers;
 
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
-import io.barnabas.server.replica.BrokerProblems;
+import io.barnabas.server.problems.BrokerProblems;
 import java.util.List;
 import java.util.stream.Collectors;
 

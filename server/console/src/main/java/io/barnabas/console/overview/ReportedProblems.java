@@ -9,7 +9,7 @@ import io.barnabas.metadata.ReportedProblem;
 import io.barnabas.metadata.TierProblems;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PrivateApis;
-import io.barnabas.server.replica.BrokerProblems;
+import io.barnabas.server.problems.BrokerProblems;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -7,7 +7,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.LogSettings;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.server.replica.TopicOverrides;
+import io.barnabas.server.replica.logs.TopicOverrides;
 import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.disk.SimLogs;
 import io.barnabas.simulation.world.EventQueue;

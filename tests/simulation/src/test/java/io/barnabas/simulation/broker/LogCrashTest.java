@@ -15,7 +15,7 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.server.replica.LogMove;
+import io.barnabas.server.replica.logs.LogMove;
 import io.barnabas.simulation.disk.SimDisk;
 import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.disk.SimLogs;

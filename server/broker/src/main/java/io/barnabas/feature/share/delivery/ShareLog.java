@@ -15,7 +15,7 @@ import io.barnabas.partition.ReadPosition;
 import io.barnabas.server.config.GroupConfigKey;
 import io.barnabas.server.config.OffsetReset;
 import io.barnabas.server.config.StoredGroupConfigs;
-import io.barnabas.server.replica.PartitionWatch;
+import io.barnabas.server.replica.hosted.PartitionWatch;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
 import java.io.IOException;

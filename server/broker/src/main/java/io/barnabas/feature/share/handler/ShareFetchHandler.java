@@ -24,7 +24,7 @@ import io.barnabas.feature.share.handler.PartitionResult.Outcome;
 import io.barnabas.server.handler.ErrorResponses;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
-import io.barnabas.server.replica.RequestTimer;
+import io.barnabas.server.replica.waiting.RequestTimer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.barnabas.coordinator.common.CoordinatorLog;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.TransactionalProducer;
 import io.barnabas.partition.Partition;
-import io.barnabas.server.replica.OwnedPartition;
+import io.barnabas.server.replica.hosted.OwnedPartition;
 import io.barnabas.storage.producer.VerificationGuard;
 import java.util.List;
 import java.util.function.Consumer;

@@ -7,7 +7,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.PrivateHandler;
 import io.barnabas.server.handler.RequestHandler;
-import io.barnabas.server.replica.BrokerProblems;
+import io.barnabas.server.problems.BrokerProblems;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles DescribeProblems, the private API that reports this broker's problems. */

@@ -30,7 +30,7 @@ import io.barnabas.server.coordinator.runtime.RecordSerde;
 import io.barnabas.server.coordinator.runtime.ShardMeters;
 import io.barnabas.server.coordinator.runtime.ShardSettings;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
-import io.barnabas.server.replica.OwnedPartition;
+import io.barnabas.server.replica.hosted.OwnedPartition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogAppendInfo;

@@ -30,7 +30,7 @@ import io.barnabas.server.replica.NoFetchers;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.ReplicaManagerConfig;
 import io.barnabas.server.replica.ReplicaPeers;
-import io.barnabas.server.replica.RequestTimer;
+import io.barnabas.server.replica.waiting.RequestTimer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,0 +1,433 @@
+package io.barnabas.server.problems;
+
+import io.barnabas.common.InternalTopics;
+import io.barnabas.common.Quantities;
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
+import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
+import io.barnabas.common.metrics.Gauge;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicHold;
+import io.barnabas.partition.Leader;
+import io.barnabas.partition.Offline;
+import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.storage.log.DiskState;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.StrayDir;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.manager.LogManager;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The problems that only this broker knows, with their ways out, for the doctor and the console. They are read from
+ * memory. docs/guarantees.md lists the same waits. Thread-safe.
+ */
+public final class BrokerProblems {
+    /** The title for a broker without a connection, or with one to an older or foreign ZooKeeper. */
+    public static final String NO_ZOOKEEPER = "No usable ZooKeeper";
+
+    /** The title for logs that the broker tries to open again by itself. */
+    public static final String POSTPONED = "Postponed logs";
+
+    /** The title for failed disks. */
+    public static final String FAILED_DIRECTORIES = "Failed log directories";
+
+    /** The title for disks that do not respond. */
+    public static final String HANGING_DIRECTORIES = "Hanging log directories";
+
+    /** The title for a broker that could not open its encrypted logs again. */
+    public static final String KEY_CHECK = "Failed check of the master key";
+
+    private static final int MAX_EXAMPLES = 5;
+
+    private final ReplicaManager replicas;
+    private final LogManager logs;
+    private final MetadataCache metadata;
+    private final Supplier<Optional<String>> zooKeeper;
+    private final Time time;
+    private final BooleanSupplier isRestored;
+    private final Supplier<Optional<String>> transactionsObstacle;
+    private final Metrics metrics;
+
+    /**
+     * Creates the report, and registers its gauges.
+     *
+     * @param zooKeeper tells why ZooKeeper cannot be used
+     * @param isRestored tells whether the broker has started on an old copy of ZooKeeper's data
+     * @param transactionsObstacle tells why the brokers have switched {@code transaction.version} off
+     */
+    public BrokerProblems(
+            ReplicaManager replicas,
+            LogManager logs,
+            MetadataCache metadata,
+            Supplier<Optional<String>> zooKeeper,
+            Time time,
+            BooleanSupplier isRestored,
+            Supplier<Optional<String>> transactionsObstacle,
+            Metrics metrics) {
+        this.replicas = replicas;
+        this.logs = logs;
+        this.metadata = metadata;
+        this.zooKeeper = zooKeeper;
+        this.time = time;
+        this.isRestored = isRestored;
+        this.transactionsObstacle = transactionsObstacle;
+        this.metrics = metrics;
+        metrics.gauge(
+                MetricName.of("kafka.log", "LogManager", "StrayLogCount"),
+                () -> logs.strays().all().size());
+        metrics.gauge(
+                MetricName.of("kafka.log", "LogManager", "UnconfirmedLogCount"),
+                () -> (isRestored.getAsBoolean() ? logs.allLogs() : unconfirmedLogs()).size());
+    }
+
+    /** The problems now, the causes of others first. */
+    public DescribeProblemsResponseData describe() {
+        return new DescribeProblemsResponseData()
+                .setProblems(Stream.of(
+                                List.of(noZooKeeper(), wrongClock()),
+                                List.of(failedDirectories(), hangingDirectories(), fullDirectories()),
+                                List.of(remainingLogs(), gaps(), withheldLogs(), failedKeyCheck()),
+                                offlineReplicas(),
+                                List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
+                                List.of(oldZooKeeper(), unconfirmedSettings(), fullHeap(), unprotectedTransactions()))
+                        .flatMap(List::stream)
+                        .filter(problem -> problem.count() > 0)
+                        .toList());
+    }
+
+    private DescribedProblem noZooKeeper() {
+        DescribedProblem problem = problem(
+                NO_ZOOKEEPER,
+                "Until ZooKeeper is back, topics cannot be changed and no leader is elected. To check its servers:",
+                "bin/kafka-doctor.sh --bootstrap-server HOST:PORT --zookeeper ZOOKEEPER");
+        zooKeeper.get().ifPresent(reason -> add(problem, "", reason));
+        return problem;
+    }
+
+    private DescribedProblem wrongClock() {
+        DescribedProblem problem = problem(
+                "Retention waits for the clock",
+                "Records and offsets expire by ZooKeeper's time, so they may stay longer and fill the disks. Retention"
+                        + " by size goes on. Compare the clocks of the broker and of all ZooKeeper servers, and correct"
+                        + " the wrong one. No restart is needed.");
+        long nowMs = time.milliseconds();
+        long expiryMs = time.expiryTimeMs();
+        if (expiryMs == 0) {
+            add(problem, "", "ZooKeeper has not told its time yet. Until then, nothing expires by time.");
+        } else if (expiryMs < nowMs) {
+            add(problem, "", "The clock is " + Quantities.duration(nowMs - expiryMs) + " ahead of ZooKeeper's.");
+        }
+        return problem;
+    }
+
+    private DescribedProblem failedDirectories() {
+        DescribedProblem problem = problem(
+                FAILED_DIRECTORIES,
+                "Their replicas are offline until the broker's next start. Repair the disk. Replace it only while all"
+                        + " partitions have a leader: see \"A lost disk or machine\" in docs/storage.md.");
+        logs.logDirs().stream().filter(LogDir::isOffline).forEach(dir -> add(problem, "", dir.path() + " has failed."));
+        return problem;
+    }
+
+    private DescribedProblem hangingDirectories() {
+        DescribedProblem problem = problem(
+                HANGING_DIRECTORIES,
+                "Partitions with another in-sync replica get a new leader. All others refuse reads and writes until"
+                        + " the disk responds. A restart does not help. Check the device and the kernel's log. See"
+                        + " \"Hanging disks\" in docs/storage.md.");
+        List<LogDir> hanging = logs.logDirs().stream()
+                .filter(dir -> dir.watch().state() == DiskState.HANGING)
+                .toList();
+        hanging.forEach(dir -> add(problem, "", dir.path() + " does not respond."));
+        return withOutageIfLeading(problem, hanging);
+    }
+
+    private DescribedProblem fullDirectories() {
+        DescribedProblem problem = problem(
+                "Full log directories",
+                "Their leaders refuse writes, and their followers pause, until there is free space. Enlarge the volume,"
+                        + " or delete records. For a tiered topic, lower local.retention.ms, which loses none. This"
+                        + " deletes those of a topic after one day, read or not, also in the tier:",
+                "bin/kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name TOPIC"
+                        + " --add-config retention.ms=86400000");
+        List<LogDir> full = logs.logDirs().stream()
+                .filter(dir -> !dir.isOffline() && dir.space().isFull())
+                .toList();
+        full.forEach(dir -> add(problem, "", dir.path() + " is full."));
+        return withOutageIfLeading(problem, full);
+    }
+
+    /** Marks the problem as an outage if a leader has its log in one of these directories. A fenced one may have a successor. */
+    private DescribedProblem withOutageIfLeading(DescribedProblem problem, List<LogDir> dirs) {
+        if (!dirs.isEmpty()) {
+            replicas.forEachPartition(partition -> {
+                if (partition.state() instanceof Leader
+                        && !partition.isFenced()
+                        && dirs.stream().map(dir -> dir.path().toString()).anyMatch(partition.log()::isIn)) {
+                    problem.setOutage(true);
+                }
+            });
+        }
+        return problem;
+    }
+
+    private DescribedProblem remainingLogs() {
+        DescribedProblem problem = problem(
+                "Logs in recovery",
+                "The broker serves each partition as soon as its log is loaded. Wait for that, and do not stop another"
+                        + " broker yet. A restart does not make it faster. See \"Log recovery and readiness\" in"
+                        + " docs/maintenance.md.");
+        int all = 0;
+        for (LogDir dir : logs.logDirs()) {
+            int remaining = logs.loading().remainingLogs(dir);
+            if (remaining > 0) {
+                add(problem, "", dir.path() + " has " + remaining + (remaining == 1 ? " log" : " logs") + " left.");
+                all += remaining;
+            }
+        }
+        return problem.setCount(all);
+    }
+
+    private DescribedProblem gaps() {
+        DescribedProblem problem = problem(
+                "Replicas with missing segments",
+                "Until retention has passed the gap, a leader cannot serve it, and a follower leaves the lead to others."
+                        + " Start a replica that has the records. Or stop the broker, and put the segment back. Or give"
+                        + " the records up with kafka-delete-records.sh. See \"Missing files\" in docs/storage.md.");
+        replicas.forEachHosted((tp, hosted) -> {
+            if (hosted.partition().log() != null
+                    && logs.getLog(tp).filter(UnifiedLog::hasGaps).isPresent()) {
+                boolean leads = hosted.partition().state() instanceof Leader;
+                add(problem.setOutage(problem.outage() || leads), tp.topic(), tp + " has a gap.");
+            }
+        });
+        return problem;
+    }
+
+    private DescribedProblem withheldLogs() {
+        DescribedProblem problem = problem(
+                "Logs that are older than an erasure",
+                "They may have erased records, for example from a restored disk, and are not served. A follower is"
+                        + " copied anew when its leader serves. If such a log leads and no replica has a newer one,"
+                        + " request the erasure of the same keys again, and accept the log. See \"Restored disks\" in"
+                        + " docs/erasure.md.",
+                "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --key-file KEYS --execute --no-wait",
+                "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --accept-restored");
+        replicas.forEachHosted((tp, hosted) -> {
+            if (hosted.partition().isWithheld()) {
+                boolean leads = hosted.partition().state() instanceof Leader;
+                add(
+                        problem.setOutage(problem.outage() || leads),
+                        tp.topic(),
+                        tp + (leads ? " leads." : " waits for a leader that serves."));
+            }
+        });
+        return problem;
+    }
+
+    private DescribedProblem failedKeyCheck() {
+        return problem(
+                        KEY_CHECK,
+                        "Restore the master key or the access to Vault. Until then, do not restart the broker: only its"
+                                + " memory may have the keys of its open logs. If the key is lost, see \"A missing or"
+                                + " wrong key\" in docs/encryption.md. To see the reason:",
+                        "bin/kafka-encryption.sh --bootstrap-server HOST:PORT --status")
+                .setCount(gauge("kafka.server", "Encryption", "KeyCheckFailed"));
+    }
+
+    private List<DescribedProblem> offlineReplicas() {
+        DescribedProblem postponed = problem(
+                POSTPONED,
+                "They are offline and unchanged, so do not delete them. The broker tries again every few seconds."
+                        + " Restore the master key or the access to Vault, free disk space, or abandon an erasure that"
+                        + " fails (kafka-erase.sh --abandon). To list the logs:",
+                "bin/kafka-encryption.sh --bootstrap-server HOST:PORT --status");
+        DescribedProblem otherId = problem(
+                "Logs with another topic id",
+                "Such a log has no retention or compaction, and is offline after the broker's next start at the latest."
+                        + " Stop the broker. If the topic is the same and only its id was changed, delete"
+                        + " partition.metadata in the log's folder. If the folder is left from a deleted topic, move it"
+                        + " out of the log directory. Then start the broker.");
+        DescribedProblem others = problem(
+                "Offline replicas",
+                "The broker's logs/server.log has the cause. A log that lacked space, file descriptors or its topic's"
+                        + " settings is created by itself later. For the others, remove the cause and restart the"
+                        + " broker. Move a damaged log's folder away only while its partition has a leader.");
+        Map<TopicPartition, String> retried = new HashMap<>(logs.keys().refused());
+        retried.putAll(logs.loading().postponed());
+        retried.forEach((tp, reason) -> add(postponed, tp.topic(), tp + ": " + reason));
+        // A failed directory explains its replicas, and they would hide the others.
+        boolean allDirsWork = logs.logDirs().stream().noneMatch(LogDir::isOffline);
+        MetadataImage image = metadata.image();
+        replicas.forEachHosted((tp, hosted) -> {
+            if (!hosted.mayBe(image.topicId(tp.topic()))) {
+                // It keeps the role that it had under the old id.
+                add(otherId, tp.topic(), tp.toString());
+            } else if (hosted.partition().state() instanceof Offline offline
+                    && offline.logFailed()
+                    && !retried.containsKey(tp)) {
+                ApiException cause = hosted.logFailure();
+                if (cause != null && cause.error() == Errors.INCONSISTENT_TOPIC_ID) {
+                    add(otherId, tp.topic(), tp.toString());
+                } else if (allDirsWork) {
+                    add(others, tp.topic(), cause == null ? tp.toString() : tp + ": " + cause.getMessage());
+                }
+            }
+        });
+        return List.of(postponed, otherId, others);
+    }
+
+    private DescribedProblem blockedDeletions() {
+        return problem(
+                        "Topic deletions that the controller cannot finish",
+                        "A deletion waits for every replica, and the topic's name cannot be used until then. Start the"
+                                + " brokers that are down, or empty ones with their ids, and repair failed disks.")
+                .setCount(gauge("kafka.controller", "KafkaController", "TopicsIneligibleToDeleteCount"));
+    }
+
+    private DescribedProblem lateTransactions() {
+        return problem(
+                        "Partitions with a hanging transaction",
+                        "Consumers with read_committed cannot read past it. Find it, and end it with the command abort:",
+                        "bin/kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --broker-id ID")
+                .setCount(gauge("kafka.server", "ReplicaManager", "PartitionsWithLateTransactionsCount"));
+    }
+
+    private DescribedProblem unknownTopics() {
+        DescribedProblem problem = problem(
+                "Logs of unknown topics",
+                "The cluster does not know their topics, for example because ZooKeeper was restored from an older"
+                        + " backup. Clients do not see them, and they stay. Take them back or delete them while the"
+                        + " broker is stopped: see \"Stray logs\" in docs/storage.md.");
+        MetadataImage image = metadata.image();
+        if (image.brokers().isEmpty()) {
+            return problem;
+        }
+        // A new topic's role arrives before its metadata.
+        Set<TopicPartition> hosted = new HashSet<>();
+        replicas.forEachHosted((tp, partition) -> hosted.add(tp));
+        for (UnifiedLog log : logs.allLogs()) {
+            TopicPartition tp = log.topicPartition();
+            if (!image.hasPartition(tp, log.topicId()) && !hosted.contains(tp)) {
+                add(problem, tp.topic(), log.directory() + " has " + log.size() + " bytes.");
+            }
+        }
+        return problem;
+    }
+
+    private DescribedProblem strayLogs() {
+        DescribedProblem problem = problem(
+                "Stray logs",
+                "The broker has set these records aside, because they may be the last copy. Clients do not see them,"
+                        + " and they stay until you delete them. A log that is older than an erasure has erased records,"
+                        + " and the broker deletes it if its new copy has all offsets. Do not take it back before you"
+                        + " have erased its keys again. On the broker's machine, with DIR for the folder:",
+                "# Read them. Add --key-file if they are encrypted",
+                "bin/kafka-dump-log.sh --print-data-log --files DIR/SEGMENT.log",
+                "# Take them back as a new topic. ID is this broker, and DATA is the log directory that gets rescued-0",
+                "bin/kafka-topics.sh --bootstrap-server HOST:PORT --create --topic rescued --replica-assignment ID"
+                        + " --config retention.ms=-1",
+                "# Stop the broker for these two commands. If DIR has an encryption.key, copy that too",
+                "rm DATA/rescued-0/0* DATA/rescued-0/leader-epoch-checkpoint",
+                "cp DIR/*.log DATA/rescued-0/",
+                "# Delete them, once you have read the new topic or do not need them. The broker may run",
+                "rm -r DIR");
+        for (StrayDir stray : logs.strays().all()) {
+            add(problem, stray.partition().topic(), stray.path() + " has " + stray.bytes() + " bytes.");
+        }
+        return problem;
+    }
+
+    private DescribedProblem oldZooKeeper() {
+        return problem(
+                        "Start with an old copy of ZooKeeper's data",
+                        "Settings, users and ACLs are those of the copy, and its pending deletions run again. Retention"
+                                + " and compaction wait, so the disks fill up. Any restart ends that, so first correct"
+                                + " retention and cleanup.policy of topics and brokers. Then restart the broker. See \"If"
+                                + " ZooKeeper's own files were put back\" in docs/backup.md.")
+                .setCount(isRestored.getAsBoolean() ? 1 : 0);
+    }
+
+    private DescribedProblem unconfirmedSettings() {
+        DescribedProblem problem = problem(
+                "Logs with unconfirmed settings",
+                "ZooKeeper's data was restored or rebuilt. Retention and compaction are off in these topics until you"
+                        + " confirm their settings, so the disks fill up. See docs/backup.md. To list the topics:",
+                "bin/zookeeper-backup.sh --zookeeper ZOOKEEPER --confirm");
+        List<TopicPartition> partitions = unconfirmedLogs();
+        partitions.stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .sorted(Comparator.comparing(InternalTopics::contains).thenComparing(Comparator.naturalOrder()))
+                .forEach(topic -> add(problem, topic, topic + " waits."));
+        return problem.setCount(partitions.size());
+    }
+
+    private DescribedProblem fullHeap() {
+        DescribedProblem problem = problem(
+                "Refusals for lack of heap",
+                "In the last ten minutes, the broker has refused producers, group members, offsets or transactions."
+                        + " Its logs/server.log names them. Give the brokers more heap with KAFKA_HEAP_OPTS, delete"
+                        + " unused groups, or lower producer.id.expiration.ms. See docs/sizing.md.");
+        replicas.producerMemory().shortage().ifPresent(use -> add(problem.setOutage(true), "", use));
+        return problem;
+    }
+
+    private DescribedProblem unprotectedTransactions() {
+        DescribedProblem problem = problem(
+                "Transactions without protection",
+                "A delayed request can tear a transaction, and producers that still use version 2 fail at that broker."
+                        + " See \"If an Apache broker joins later\" in docs/mixed-clusters.md.",
+                "# When all brokers offer the feature again",
+                "bin/kafka-features.sh --bootstrap-server HOST:PORT upgrade --feature transaction.version=2",
+                "# Or accept that it is off",
+                "bin/kafka-features.sh --bootstrap-server HOST:PORT disable --feature transaction.version");
+        transactionsObstacle
+                .get()
+                .ifPresent(reason -> add(problem, "", "transaction.version was switched off, because " + reason));
+        return problem;
+    }
+
+    /** The partitions whose logs have the {@link TopicHold}. */
+    private List<TopicPartition> unconfirmedLogs() {
+        return logs.allLogs().stream()
+                .filter(log -> TopicHold.isIn(log.config().overrides()))
+                .map(UnifiedLog::topicPartition)
+                .toList();
+    }
+
+    private int gauge(String group, String type, String name) {
+        return metrics.get(MetricName.of(group, type, name)) instanceof Gauge gauge
+                ? ((Number) gauge.value()).intValue()
+                : 0;
+    }
+
+    private static DescribedProblem problem(String title, String advice, String... commands) {
+        return new DescribedProblem().setTitle(title).setAdvice(advice).setCommands(List.of(commands));
+    }
+
+    private static void add(DescribedProblem problem, String topic, String text) {
+        problem.setCount(problem.count() + 1);
+        if (problem.examples().size() < MAX_EXAMPLES) {
+            problem.examples()
+                    .add(new ProblemExample().setTopic(topic).setText(text.endsWith(".") ? text : text + "."));
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.barnabas.server.replica.hosted;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Groups the appends of producers to one partition. Requests that arrive in the same round of a network thread are
+ * appended together, because a few large writes cost half as much as many small ones. Under light load each request is
+ * appended alone.
+ */
+public final class AppendQueue implements Runnable {
+    /** The number of waiting appends from which markers are refused, and producers need room as on a stalled disk. */
+    private static final int MAX_WAITING = PartitionOwner.MAX_WAITING_EVENTS;
+
+    private static final int MAX_GROUP_BYTES = 1024 * 1024;
+
+    private final HostedPartition hosted;
+    private final Queue<PartitionAppend> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger size = new AtomicInteger();
+
+    AppendQueue(HostedPartition hosted) {
+        this.hosted = hosted;
+    }
+
+    /**
+     * Adds an append. It runs at the end of this iteration of the event loop, together with those that wait already.
+     *
+     * @param turnEnd runs what it is given after the connections that are ready now
+     * @return false if there is no room for it to wait; the append is dropped then
+     */
+    boolean add(PartitionAppend append, Executor turnEnd) {
+        boolean isLong = size.get() >= MAX_WAITING;
+        if (append.isMarker() ? isLong : (isLong || hosted.isStalled()) && !append.tryWaitForDisk()) {
+            return false;
+        }
+        // Add the append before counting it, so that every counted append is in the queue.
+        waiting.add(append);
+        if (size.getAndIncrement() == 0) {
+            try {
+                turnEnd.execute(() -> hosted.executeAlways(this));
+            } catch (RejectedExecutionException e) {
+                // The network threads are stopping, so this iteration is the last one.
+                hosted.executeAlways(this);
+            }
+        }
+        return true;
+    }
+
+    /** Frees the request memory that the waiting appends share with other requests, as far as they find other room. Thread-safe. */
+    void onStall() {
+        waiting.forEach(PartitionAppend::tryWaitForDisk);
+    }
+
+    /** Refuses the appends that wait, so that their requests release their memory. Thread-safe. */
+    void refuseWaiting() {
+        for (PartitionAppend append = waiting.poll(); append != null; append = waiting.poll()) {
+            size.decrementAndGet();
+            append.refuseForHang();
+        }
+    }
+
+    /** Runs the appends that wait for the end of an event loop's iteration. Call it if that loop may be blocked. */
+    public void flush() {
+        if (size.get() > 0) {
+            hosted.executeAlways(this);
+        }
+    }
+
+    /** Appends what waits, up to a size or a marker. Runs as an event of the partition's owner. */
+    @Override
+    public void run() {
+        int counted = Math.max(0, size.get());
+        int taken = 0;
+        long bytes = 0;
+        List<PartitionAppend> group = new ArrayList<>(counted);
+        while (taken < counted && bytes < MAX_GROUP_BYTES) {
+            PartitionAppend append = waiting.poll();
+            if (append == null) {
+                // The others have been refused meanwhile.
+                break;
+            }
+            taken++;
+            bytes += append.sizeInBytes();
+            if (append.runChecks()) {
+                group.add(append);
+                bytes += append.unpackedBytes();
+            }
+            if (append.isMarker()) {
+                // The checks of later batches must see that the transaction has ended.
+                break;
+            }
+        }
+        try {
+            PartitionAppend.appendAll(hosted, group);
+            hosted.countProducers();
+        } finally {
+            if (size.addAndGet(-taken) > 0) {
+                hosted.executeAlways(this);
+            }
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.barnabas.server.replica.hosted;
+
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.partition.Partition;
+import io.barnabas.storage.log.LogAppendInfo;
+import io.barnabas.storage.producer.VerificationGuard;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition of this broker, for a component that keeps state for it. The component's events and the partition's other
+ * events run one at a time.
+ */
+public interface OwnedPartition {
+    /** The partition. Only events of its owner may change it. */
+    Partition partition();
+
+    /**
+     * Submits the event to the partition's owner. It runs now, or after the events already accepted.
+     *
+     * @return false when too many wait; the event is dropped then and never runs
+     */
+    boolean execute(Runnable event);
+
+    /** As {@link #execute}, but without the limit: for events that are few and must not be lost. */
+    void executeAlways(Runnable event);
+
+    /** As {@link #executeAlways}, but never on an event loop: for an event that calls fsync or reads much. */
+    void executeOnDiskThread(Runnable event);
+
+    /**
+     * Called after the high watermark has moved. Waiting requests check again. Runs as an event of the partition's
+     * owner.
+     */
+    void onHighWatermark();
+
+    /**
+     * Called after any other change that can alter the answer to a fetch, such as a new log start offset or a
+     * truncation. Fetch sessions do not read an idle partition without it. Thread-safe.
+     */
+    default void onFetchChange() {}
+
+    /** Called after records were copied from the leader. Runs as an event of the partition's owner. */
+    default void onReplicated(int bytes) {}
+
+    /** As {@link #append(MemoryRecords, short, VerificationGuard)}, for records that no transaction is verified for. */
+    default LogAppendInfo append(MemoryRecords records, short requiredAcks) {
+        return append(records, requiredAcks, null);
+    }
+
+    /**
+     * Appends a coordinator's records like those of a producer, and notifies followers and fetches. Called in an event
+     * of the partition's owner.
+     *
+     * @param guard from the log's {@code startVerification}, for records that begin a transaction; null where nothing is
+     *     verified
+     * @throws io.barnabas.common.protocol.ApiException when nothing was appended
+     */
+    LogAppendInfo append(MemoryRecords records, short requiredAcks, @Nullable VerificationGuard guard);
+}

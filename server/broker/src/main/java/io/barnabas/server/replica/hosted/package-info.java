@@ -1,0 +1,10 @@
+/**
+ * A hosted partition, and the appends of producers and coordinators to it.
+ *
+ * <p>Each partition's changes run one at a time through its {@link io.barnabas.server.replica.hosted.PartitionOwner},
+ * on the calling thread if the partition is idle.
+ */
+@NullMarked
+package io.barnabas.server.replica.hosted;
+
+import org.jspecify.annotations.NullMarked;

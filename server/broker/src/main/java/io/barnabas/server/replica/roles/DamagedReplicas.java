@@ -1,0 +1,248 @@
+package io.barnabas.server.replica.roles;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.LeaderAndIsrState;
+import io.barnabas.server.replica.hosted.HostedPartition;
+import io.barnabas.server.replica.logs.PartitionLogs;
+import io.barnabas.storage.log.LogRepair;
+import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.manager.KeptLog;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which roles a replica takes whose log lacks segments. It refuses to be in sync beside a whole replica, as on a failed disk,
+ * so any controller removes it from the ISR. Outside the ISR it sets its log aside and copies a whole leader's. Otherwise it leads or
+ * follows with what it has, so that writes go on.
+ *
+ * <p>A log that lacks only its oldest segments follows as it is. They were probably removed to free the disk, which a second copy would
+ * fill. It keeps its gap, because as a leader with a higher log start offset it would make the others delete those records.
+ *
+ * <p>A log that is older than an erasure goes the same way, but is withheld where a damaged one would be served. As the only in-sync
+ * replica it keeps the lead, so that no shorter log is elected. Until its new copy is complete, elections see the end of the old log,
+ * which is put back if it wins. Thread-safe for different partitions.
+ */
+public final class DamagedReplicas {
+    /** The time in which a replica that has the records can join the ISR, before it would learn a higher log start offset. */
+    static final long GRACE_MS = 10_000;
+
+    /** The same time for a replica that is stopped, or that has the records and catches up. It covers the restart of a machine. */
+    static final long RETURN_MS = 15 * 60_000;
+
+    private final int brokerId;
+    private final PartitionLogs logs;
+    private final ReplicaFetchers fetchers;
+    private final LongSupplier nowMs;
+    private final Map<LogRepair, Long> aloneSinceMs = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<LogRepair, QueryResults> surveys = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** The ends of logs that were set aside, until the new log has its mark. A full disk can delay that. */
+    private final Map<Replica, Long> unmarked = new ConcurrentHashMap<>();
+
+    private volatile @Nullable Others others;
+
+    /** Queries the replica on another broker. The futures fail without a response. */
+    interface Others {
+        CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp);
+
+        CompletableFuture<Boolean> hasOffset(int broker, TopicPartition tp, long offset);
+    }
+
+    private record Replica(Uuid topicId, TopicPartition partition) {}
+
+    private enum Response {
+        NONE,
+        WHOLE,
+        /** It is damaged too, or outside the ISR, but a higher log start offset would delete records that it has. */
+        STARTS_EARLIER,
+        DAMAGED
+    }
+
+    /** The results of the queries, by broker. They count for {@link #GRACE_MS}. */
+    private record QueryResults(long requestedMs, Map<Integer, Response> responses) {
+        Response of(int broker) {
+            return responses.getOrDefault(broker, Response.NONE);
+        }
+    }
+
+    public DamagedReplicas(int brokerId, PartitionLogs logs, ReplicaFetchers fetchers, LongSupplier nowMs) {
+        this.brokerId = brokerId;
+        this.logs = logs;
+        this.fetchers = fetchers;
+        this.nowMs = nowMs;
+    }
+
+    /** Sets the access to the other replicas. Call before the first role. */
+    public void setOthers(Others replicas) {
+        others = replicas;
+    }
+
+    /**
+     * Returns the log for a role: the given one, or an empty or a kept one in its place.
+     *
+     * @throws ApiException KAFKA_STORAGE_ERROR if the replica must not take the role
+     */
+    PartitionLog logFor(HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog log) {
+        TopicPartition tp = hosted.partition().topicPartition();
+        LogRepair repair = logs.repair(tp).orElse(null);
+        if (repair != null) {
+            markIfReplaced(tp, topicId, repair);
+            logs.withholdIfOutdated(tp);
+        }
+        if (repair == null || hosted.partition().state().isNewerThan(role.leaderEpoch(), role.partitionEpoch())) {
+            return log;
+        }
+        boolean leadsAlone = role.leaderId() == brokerId && role.isr().size() == 1;
+        Optional<KeptLog> kept = role.leaderId() < 0 || leadsAlone ? logs.kept(tp) : Optional.empty();
+        hosted.partition().setKeptEnd(kept.map(KeptLog::end).orElse(null));
+        if (leadsAlone && kept.isPresent()) {
+            stopServing(hosted);
+            logs.putBack(kept.get());
+            return logFor(hosted, topicId, role, logs.getOrCreate(tp, topicId, false));
+        }
+        return role.leaderId() < 0 ? log : logUnderLeader(hosted, topicId, role, log, repair);
+    }
+
+    private PartitionLog logUnderLeader(
+            HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog log, LogRepair repair) {
+        TopicPartition tp = hosted.partition().topicPartition();
+        if (repair.isIncomplete() && role.leaderId() == brokerId) {
+            throw refusal("Its log is being copied anew and is incomplete, so another replica has to lead.");
+        }
+        if (!repair.hasGaps() && !repair.isWithheld()) {
+            return log;
+        }
+        boolean leads = role.leaderId() == brokerId;
+        if (!leads && !repair.isWithheld() && repair.lacksOnlyStart()) {
+            // After an election, a new survey makes the broker request its role at once. An old one would not.
+            surveys.remove(repair);
+            aloneSinceMs.remove(repair);
+            return log;
+        }
+        long now = nowMs.getAsLong();
+        QueryResults known = surveys.get(repair);
+        if (known == null || now - known.requestedMs() >= GRACE_MS) {
+            known = new QueryResults(now, Map.of());
+        }
+        List<Response> inSync =
+                role.isr().stream().filter(id -> id != brokerId).map(known::of).toList();
+        if (!role.isr().contains(brokerId)) {
+            if (known.of(role.leaderId()) == Response.WHOLE) {
+                return replace(
+                        hosted,
+                        topicId,
+                        role,
+                        log,
+                        repair.isWithheld() ? "It is older than an erasure" : "It lacks segments");
+            }
+        } else if (inSync.contains(Response.WHOLE) || (leads && inSync.contains(Response.STARTS_EARLIER))) {
+            aloneSinceMs.remove(repair);
+            throw repair.isWithheld()
+                    ? new ApiException(
+                            Errors.KAFKA_STORAGE_ERROR,
+                            "Its log is older than an erasure, so it leaves the ISR and is copied anew.")
+                    : refusal("Its log lacks segments that another replica has, so it leaves the ISR.");
+        }
+        if (leads && !repair.isWithheld()) {
+            long waitedMs = now - aloneSinceMs.computeIfAbsent(repair, key -> now);
+            boolean allLackIt = role.replicas().stream()
+                    .filter(id -> id != brokerId)
+                    .map(known::of)
+                    .allMatch(Response.DAMAGED::equals);
+            long limitMs = allLackIt ? GRACE_MS : RETURN_MS;
+            if (role.replicas().size() == 1 || (waitedMs >= limitMs && !inSync.contains(Response.NONE))) {
+                repair.skipMissingStart();
+            }
+        } else {
+            aloneSinceMs.remove(repair);
+        }
+        survey(tp, role, repair, known);
+        return log;
+    }
+
+    /** Queries the other replicas. A new result makes the broker request its role again soon. */
+    private void survey(TopicPartition tp, LeaderAndIsrState role, LogRepair repair, QueryResults known) {
+        QueryResults next = new QueryResults(nowMs.getAsLong(), new ConcurrentHashMap<>());
+        surveys.put(repair, next);
+        for (int broker : role.replicas()) {
+            if (broker != brokerId) {
+                var unused = query(broker, tp, repair.lastOffsetOfMissingStart(), role)
+                        .thenAccept(answer -> {
+                            next.responses().put(broker, answer);
+                            boolean matters = answer != Response.DAMAGED || repair.lastOffsetOfMissingStart() >= 0;
+                            if (matters && answer != known.of(broker)) {
+                                repair.requestRole();
+                            }
+                        });
+            }
+        }
+    }
+
+    private CompletableFuture<Response> query(
+            int broker, TopicPartition tp, long missingOffset, LeaderAndIsrState role) {
+        Others replicas = requireNonNull(others);
+        return replicas.isWhole(broker, tp).thenCompose(whole -> {
+            // Outside the ISR, a log without gaps may be empty.
+            if (missingOffset < 0 || (whole && role.isr().contains(broker))) {
+                return CompletableFuture.completedFuture(whole ? Response.WHOLE : Response.DAMAGED);
+            }
+            return replicas.hasOffset(broker, tp, missingOffset)
+                    .thenApply(has -> has ? Response.STARTS_EARLIER : Response.DAMAGED);
+        });
+    }
+
+    private PartitionLog replace(
+            HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog damaged, String problem) {
+        TopicPartition tp = hosted.partition().topicPartition();
+        stopServing(hosted);
+        logs.setAside(tp, problem + ", and is copied anew from broker " + role.leaderId() + ".");
+        unmarked.put(new Replica(topicId, tp), damaged.logEndOffset());
+        updateCleanShutdown();
+        PartitionLog empty = logs.getOrCreate(tp, topicId, true);
+        logs.repair(tp).ifPresent(repair -> markIfReplaced(tp, topicId, repair));
+        logs.withholdIfOutdated(tp);
+        return empty;
+    }
+
+    private void stopServing(HostedPartition hosted) {
+        fetchers.unfollow(hosted.partition().topicPartition());
+        hosted.owner().executeAndWait(() -> {
+            hosted.partition().makeOffline(false);
+            hosted.notifyRole();
+        });
+    }
+
+    /**
+     * Marks a new log as incomplete if it replaces one that was set aside. The controller may count this replica as eligible, or be adding
+     * it to the ISR, because of the old log.
+     */
+    private void markIfReplaced(TopicPartition tp, Uuid topicId, LogRepair repair) {
+        Replica replica = new Replica(topicId, tp);
+        Long oldEnd = unmarked.get(replica);
+        if (oldEnd != null) {
+            repair.markIncomplete(oldEnd);
+            unmarked.remove(replica);
+            updateCleanShutdown();
+        }
+    }
+
+    private synchronized void updateCleanShutdown() {
+        logs.allowCleanShutdown(unmarked.isEmpty());
+    }
+
+    private static ApiException refusal(String reason) {
+        return new ApiException(Errors.KAFKA_STORAGE_ERROR, reason + " See \"Missing files\" in docs/storage.md");
+    }
+}

@@ -1,0 +1,5 @@
+/** The counters of records, bytes and failed requests for each topic: Apache Kafka's {@code BrokerTopicMetrics}. */
+@NullMarked
+package io.barnabas.server.replica.traffic;
+
+import org.jspecify.annotations.NullMarked;

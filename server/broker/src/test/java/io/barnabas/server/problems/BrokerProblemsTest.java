@@ -1,0 +1,206 @@
+package io.barnabas.server.problems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.barnabas.common.ManualLoop;
+import io.barnabas.common.ManualTime;
+import io.barnabas.common.Time;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.message.UpdateMetadataRequestData;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
+import io.barnabas.common.metrics.Gauge;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.coordinator.common.ShardMemory;
+import io.barnabas.metadata.TopicHold;
+import io.barnabas.partition.Batches;
+import io.barnabas.server.replica.ReplicaFixture;
+import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.manager.LogManager;
+import io.barnabas.storage.manager.LogManagers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BrokerProblemsTest {
+    private final ReplicaFixture broker = new ReplicaFixture();
+    private final ManualTime time = new ManualTime();
+
+    private LogManager logs;
+    private UnifiedLog log;
+    private BrokerProblems problems;
+    private boolean isRestored;
+    private String transactionsObstacle;
+
+    @BeforeEach
+    void start(@TempDir Path dir) throws IOException {
+        logs = new LogManager(
+                LogManagers.settings(List.of(dir)), LogConfig.of(Map.of()), new ManualLoop(), Time.SYSTEM);
+        LogManagers.start(logs, topic -> Map.of());
+        log = logs.getOrCreateLog(new TopicPartition("orders", 0), Optional.empty(), true);
+        log.appendAsLeader(Batches.of("value"), 0);
+        time.pass(1, TimeUnit.DAYS);
+        problems = new BrokerProblems(
+                broker.manager,
+                logs,
+                broker.metadataCache,
+                Optional::empty,
+                time,
+                () -> isRestored,
+                () -> Optional.ofNullable(transactionsObstacle),
+                broker.metrics);
+    }
+
+    @AfterEach
+    void close() {
+        logs.close();
+    }
+
+    @Test
+    void shouldReportALogWhileTheMetadataLacksItsTopic() {
+        assertEquals(List.of(), titles(), "before the first metadata");
+
+        update("other");
+        assertEquals(List.of("Logs of unknown topics"), titles());
+
+        update("orders");
+        assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldReportThatTheBrokersHaveSwitchedTransactionsOff() {
+        transactionsObstacle = "broker 2 runs Apache Kafka";
+
+        assertEquals(List.of("Transactions without protection"), titles());
+    }
+
+    @Test
+    void shouldReportALogWhoseNameBelongsToAnotherTopic() {
+        logs.getOrCreateLog(log.topicPartition(), Optional.of(new Uuid(1, 1)), false);
+
+        update("orders", new Uuid(1, 1));
+        assertEquals(List.of(), titles());
+
+        update("orders", new Uuid(2, 2));
+        assertEquals(List.of("Logs of unknown topics"), titles());
+    }
+
+    /** KAFKA-14190. The leader still accepts records, and retention has stopped. */
+    @Test
+    void shouldReportALeaderWhoseTopicHasGotAnotherId() {
+        broker.lead(List.of(0), 0);
+
+        update("orders", ReplicaFixture.TOPIC_ID);
+        assertEquals(List.of(), titles());
+
+        update("orders", new Uuid(2, 2));
+        assertEquals(List.of("Logs with another topic id"), titles());
+    }
+
+    @Test
+    void shouldNotReportANewTopicWhoseMetadataIsOnItsWay() {
+        update("other");
+
+        broker.lead(List.of(0), 0);
+
+        assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldReportAndCountALogThatWasSetAside() {
+        logs.setAside(log);
+
+        assertEquals(List.of("Stray logs"), titles());
+        assertEquals(
+                1, ((Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "StrayLogCount"))).value());
+    }
+
+    @Test
+    void shouldReportAClockThatIsAhead() {
+        time.setAhead(400, TimeUnit.DAYS);
+
+        assertEquals(List.of("Retention waits for the clock"), titles());
+        assertEquals(
+                "The clock is 400 days ahead of ZooKeeper's.",
+                problems.describe().problems().get(0).examples().get(0).text());
+    }
+
+    @Test
+    void shouldReportAFailedKeyCheckWhileAllLogsAreOpen() {
+        broker.metrics.gauge(MetricName.of("kafka.server", "Encryption", "KeyCheckFailed"), () -> 1);
+
+        assertEquals(List.of("Failed check of the master key"), titles());
+    }
+
+    @Test
+    void shouldReportAndCountALogUntilItsSettingsAreConfirmed() {
+        Gauge gauge = (Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "UnconfirmedLogCount"));
+        update("orders");
+
+        logs.updateTopicConfig("orders", TopicHold.SETTINGS);
+        assertEquals(List.of("Logs with unconfirmed settings"), titles());
+        assertEquals(1, gauge.value());
+
+        logs.updateTopicConfig("orders", Map.of("retention.ms", "-1"));
+        assertEquals(List.of(), titles());
+        assertEquals(0, gauge.value());
+    }
+
+    @Test
+    void shouldReportAStartOnAnOldZooKeeperAndCountAllLogsAsUnconfirmed() {
+        Gauge gauge = (Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "UnconfirmedLogCount"));
+        update("orders");
+        assertEquals(List.of(), titles());
+
+        isRestored = true;
+
+        assertEquals(List.of("Start with an old copy of ZooKeeper's data"), titles());
+        assertEquals(1, gauge.value());
+    }
+
+    @Test
+    void shouldReportARefusalForLackOfHeapForTenMinutes() {
+        ShardMemory groups = new ShardMemory(broker.manager.coordinatorMemory(), warning -> {});
+
+        groups.mayGrow("small", false, "alice", 1, 0);
+        assertEquals(List.of(), titles());
+
+        groups.mayGrow("large", false, "alice", ReplicaFixture.STATE_BYTES, 0);
+        broker.nowMs += 599_999;
+        assertEquals(List.of("Refusals for lack of heap"), titles());
+
+        broker.nowMs++;
+        assertEquals(List.of(), titles());
+    }
+
+    private List<String> titles() {
+        return problems.describe().problems().stream().map(each -> each.title()).toList();
+    }
+
+    private void update(String topic) {
+        update(topic, Uuid.ZERO_UUID);
+    }
+
+    private void update(String topic, Uuid id) {
+        UpdateMetadataRequestData update = new UpdateMetadataRequestData()
+                .setControllerEpoch(1)
+                .setBrokerEpoch(broker.brokerEpoch)
+                .setLiveBrokers(List.of(new UpdateMetadataBroker()));
+        update.topicStates()
+                .add(new UpdateMetadataTopicState()
+                        .setTopicName(topic)
+                        .setTopicId(id)
+                        .setPartitionStates(List.of(new UpdateMetadataPartitionState().setReplicas(List.of(0)))));
+        broker.manager.updateMetadata(update);
+    }
+}
