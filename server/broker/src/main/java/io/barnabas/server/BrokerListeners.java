@@ -12,7 +12,7 @@ import io.barnabas.server.config.BrokerReconfigurable;
 import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.network.SocketServer;
-import io.barnabas.server.network.SocketServerBindException;
+import io.barnabas.server.network.listener.SocketServerBindException;
 import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.security.listener.ListenerSecurity;

@@ -24,7 +24,7 @@ import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.network.SocketServer;
-import io.barnabas.server.network.SocketServerBindException;
+import io.barnabas.server.network.listener.SocketServerBindException;
 import io.barnabas.server.network.outgoing.NettyBrokerLinks;
 import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.replica.CatchUpProbe;

@@ -1,6 +1,9 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.server.network.listener.ListenerEndpoint;
+import io.barnabas.server.network.memory.LoginMemory;
+import io.barnabas.server.network.response.FileChunker;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;

@@ -2,6 +2,8 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
+import io.barnabas.server.network.listener.ConnectionQuotas;
+import io.barnabas.server.network.listener.ListenerEndpoint;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;

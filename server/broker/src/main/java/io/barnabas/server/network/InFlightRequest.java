@@ -16,6 +16,11 @@ import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestQuota;
+import io.barnabas.server.network.memory.FairMemory;
+import io.barnabas.server.network.memory.MemoryLease;
+import io.barnabas.server.network.memory.MemoryPools;
+import io.barnabas.server.network.memory.RequestMemory;
+import io.barnabas.server.network.metrics.TimedRequest;
 import io.barnabas.server.quota.ClientAccounts;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.request.RequestUsage;
@@ -290,7 +295,7 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     /**
      * Keeps the granted heap until {@link #releaseHeap}.
      *
-     * @param small whether it was taken from the {@link SmallRequestHeap}
+     * @param small whether it was taken from the {@code SmallRequestHeap}
      */
     void holdHeap(FairMemory.@Nullable Claim granted, boolean small) {
         heap = granted;

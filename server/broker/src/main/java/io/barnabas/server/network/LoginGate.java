@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.Auditor;
+import io.barnabas.server.network.memory.LoginMemory;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.plugin.Identity;

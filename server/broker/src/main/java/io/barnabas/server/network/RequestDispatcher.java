@@ -15,6 +15,12 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
+import io.barnabas.server.network.memory.ConnectionMemory;
+import io.barnabas.server.network.memory.FairMemory;
+import io.barnabas.server.network.memory.MemoryLease;
+import io.barnabas.server.network.memory.MemoryPools;
+import io.barnabas.server.network.memory.SmallRequestHeap;
+import io.barnabas.server.network.response.UnsentResponses;
 import io.barnabas.server.request.BrokerRequests;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
@@ -143,7 +149,7 @@ final class RequestDispatcher {
 
     /**
      * Whether the request's heap counts against its user. Brokers never wait for heap, because the requests that hold it may wait for
-     * replication. {@link LoginMemory} counts the requests of a login.
+     * replication. {@code LoginMemory} counts the requests of a login.
      */
     private boolean isCounted(InFlightRequest request) {
         if (!request.connection().gate().isPrincipalKnown()) {

@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.server.network.listener.ListenerEndpoint;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,7 @@ public record SocketServerConfig(
                     null);
         }
 
-        ListenerLimits of(String listener) {
+        public ListenerLimits of(String listener) {
             return listeners.getOrDefault(listener, ListenerLimits.NONE);
         }
     }
@@ -116,7 +117,7 @@ public record SocketServerConfig(
      *
      * @param maxRequestBytes {@code socket.request.max.bytes}
      * @param queuedMaxRequestBytes {@code queued.max.request.bytes}: the limit for all requests that are incomplete or
-     *     not answered; {@link RequestMemory#defaultCapacity} if not positive
+     *     not answered; {@code RequestMemory#defaultCapacity} if not positive
      */
     public record RequestLimits(int maxRequestBytes, long queuedMaxRequestBytes) {
         /** Kafka's defaults. */

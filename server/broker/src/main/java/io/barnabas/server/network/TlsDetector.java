@@ -1,5 +1,6 @@
 package io.barnabas.server.network;
 
+import io.barnabas.server.network.response.FileChunker;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;

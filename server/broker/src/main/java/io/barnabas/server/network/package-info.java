@@ -9,14 +9,15 @@
  * <p>A peer can make the broker hold at most:
  * <ul>
  * <li>its channel (a few KiB) while it is idle between requests;
- *   <li>a share of its listener's {@link io.barnabas.server.network.LoginMemory} until it is authenticated;
+ *   <li>a share of its listener's {@link io.barnabas.server.network.memory.LoginMemory} until it is authenticated;
  *   <li>64 KiB of an incomplete request, or 16 KiB of a larger one; beyond that, shares of the common {@link
- *       io.barnabas.server.network.MemoryPools}, which idle connections lose;
+ *       io.barnabas.server.network.memory.MemoryPools}, which idle connections lose;
  *   <li>{@code Connection#MAX_IN_FLIGHT} unanswered requests, and no further request while it
  *       does not read its responses, files included.
  * </ul>
  *
- * <p>This broker's connections to other brokers are in {@code server.network.outgoing}.
+ * <p>This package has the connections. They use the subpackages {@code listener}, {@code memory}, {@code response} and
+ * {@code metrics}. This broker's connections to other brokers are in {@code outgoing}.
  *
  * <p>The APIs are implemented in {@code server.handler}. No code here may block a network thread.
  */

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.network.listener.ListenerEndpoint;
+import io.barnabas.server.network.listener.SocketServerBindException;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -24,6 +24,8 @@ import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
 import io.barnabas.server.network.SocketServerConfig.ListenerLimits;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import io.barnabas.server.network.SocketServerConfig.SocketOptions;
+import io.barnabas.server.network.listener.ListenerEndpoint;
+import io.barnabas.server.network.listener.SocketServerBindException;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import java.net.BindException;

@@ -25,7 +25,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** A blocking client that sends any bytes, including invalid ones. */
-final class TestClient implements AutoCloseable {
+public final class TestClient implements AutoCloseable {
     static final short METADATA_VERSION = 12;
     static final short PRODUCE_VERSION = 9;
     private static final int TIMEOUT_MS = 20_000;
@@ -50,7 +50,7 @@ final class TestClient implements AutoCloseable {
     }
 
     /** @param bufferBytes the size of the socket's buffers, or -1 for the system's choice */
-    TestClient(int port, int bufferBytes) {
+    public TestClient(int port, int bufferBytes) {
         this.socket = new Socket();
         this.connection = socket;
         try {
@@ -66,7 +66,7 @@ final class TestClient implements AutoCloseable {
         }
     }
 
-    static byte[] frame(ApiKeys api, short version, int correlationId, ApiMessage body) {
+    public static byte[] frame(ApiKeys api, short version, int correlationId, ApiMessage body) {
         ByteBuf buffer = Unpooled.buffer();
         buffer.writeInt(0);
         MessageWriter writer = new MessageWriter(buffer);
@@ -83,11 +83,11 @@ final class TestClient implements AutoCloseable {
                 .array();
     }
 
-    static byte[] metadata(int correlationId) {
+    public static byte[] metadata(int correlationId) {
         return frame(ApiKeys.METADATA, METADATA_VERSION, correlationId, new MetadataRequestData().setTopics(null));
     }
 
-    static byte[] produce(int correlationId, int recordBytes) {
+    public static byte[] produce(int correlationId, int recordBytes) {
         return frame(
                 ApiKeys.PRODUCE,
                 PRODUCE_VERSION,
@@ -102,7 +102,7 @@ final class TestClient implements AutoCloseable {
                                         .setRecords(new MemoryRecords(ByteBuffer.allocate(recordBytes))))))));
     }
 
-    void send(byte[] bytes) {
+    public void send(byte[] bytes) {
         send(bytes, 0, bytes.length);
     }
 
@@ -123,7 +123,7 @@ final class TestClient implements AutoCloseable {
         }
     }
 
-    byte[] receive() {
+    public byte[] receive() {
         try {
             DataInputStream in = new DataInputStream(socket.getInputStream());
             byte[] frame = new byte[in.readInt()];
@@ -134,7 +134,7 @@ final class TestClient implements AutoCloseable {
         }
     }
 
-    <T extends ApiMessage> T receive(ApiKeys api, short version, int correlationId, T response) {
+    public <T extends ApiMessage> T receive(ApiKeys api, short version, int correlationId, T response) {
         MessageReader reader = new MessageReader(Unpooled.wrappedBuffer(receive()));
         ResponseHeader header = ResponseHeader.read(reader, api.responseHeaderVersion(version));
         if (header.correlationId() != correlationId) {
@@ -147,13 +147,13 @@ final class TestClient implements AutoCloseable {
         return response;
     }
 
-    MetadataResponseData requestMetadata(int correlationId) {
+    public MetadataResponseData requestMetadata(int correlationId) {
         send(metadata(correlationId));
         return receive(ApiKeys.METADATA, METADATA_VERSION, correlationId, new MetadataResponseData());
     }
 
     /** Waits until the server closes the connection, throwing away what it sends; false when it does not. */
-    boolean isClosedByServer() {
+    public boolean isClosedByServer() {
         byte[] ignored = new byte[8192];
         try {
             while (socket.getInputStream().read(ignored) >= 0) {

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /** Listeners of each protocol with the user alice, and her clients. */
-final class TestSecurity {
+public final class TestSecurity {
     private static final short VERSION = 1;
     private static final KafkaConfig CONFIG = config();
     private static final BrokerSecurity BROKER = new BrokerSecurity(CONFIG, (mechanism, name, isToken) -> null);
@@ -56,7 +56,7 @@ final class TestSecurity {
                 "ssl.truststore.password", "secret"));
     }
 
-    static ListenerSecurity listener(SecurityProtocol protocol) {
+    public static ListenerSecurity listener(SecurityProtocol protocol) {
         return BROKER.listener(protocol.name());
     }
 
@@ -65,7 +65,7 @@ final class TestSecurity {
      *
      * @param connected has sent nothing
      */
-    static TestClient connect(SecurityProtocol protocol, TestClient connected) {
+    public static TestClient connect(SecurityProtocol protocol, TestClient connected) {
         TestClient client = connected;
         if (protocol.usesTls()) {
             try {

@@ -31,6 +31,9 @@ import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
 import io.barnabas.server.network.SocketServerConfig.RequestLimits;
 import io.barnabas.server.network.SocketServerConfig.SocketOptions;
+import io.barnabas.server.network.listener.ConnectionQuotas;
+import io.barnabas.server.network.listener.ListenerEndpoint;
+import io.barnabas.server.network.memory.MemoryPools;
 import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;
@@ -46,7 +49,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** A socket server on a free port, with a handler for every API that a ZooKeeper-mode broker has. */
-final class TestSocketServer implements AutoCloseable {
+public final class TestSocketServer implements AutoCloseable {
     static final String CLUSTER_ID = "a-test-cluster-id-here";
 
     /** With room for clients that connect faster than they are accepted. The kernel would make them wait for a second. */
@@ -57,7 +60,7 @@ final class TestSocketServer implements AutoCloseable {
 
     private static final long SWEEP_INTERVAL_MS = 50;
 
-    final SocketServer server;
+    public final SocketServer server;
     final CommonHeap heap;
     private final ConnectionQuotas connections;
     private final MemoryPools memory;
@@ -118,17 +121,17 @@ final class TestSocketServer implements AutoCloseable {
         }
     }
 
-    static TestSocketServer start() {
+    public static TestSocketServer start() {
         return new Builder().start();
     }
 
-    int port() {
+    public int port() {
         return server.boundPort("PLAINTEXT");
     }
 
-    TestClient connect() {
+    public TestClient connect() {
         long number = connects.incrementAndGet();
-        Meter accepted = server.metrics().ofListener("PLAINTEXT").accepted;
+        Meter accepted = server.metrics().ofListener("PLAINTEXT").accepted();
         Await.until("room in the backlog", () -> number - accepted.count() < MAX_UNACCEPTED);
         return new TestClient(port());
     }
@@ -144,7 +147,7 @@ final class TestSocketServer implements AutoCloseable {
     }
 
     /** What to start. */
-    static final class Builder {
+    public static final class Builder {
         private final Map<ApiKeys, RequestHandler<?>> handlers = new TreeMap<>();
         private Authorizer authorizer = Authorizer.ALLOW_ALL;
         private Auditor auditor = Auditor.NONE;
@@ -161,7 +164,7 @@ final class TestSocketServer implements AutoCloseable {
         private long maxHeapBytes = 1 << 30;
         private long maxDirectBytes = 1 << 30;
 
-        Builder() {
+        public Builder() {
             for (ApiKeys api : ApiKeys.zkBrokerApis()) {
                 if (api != ApiKeys.API_VERSIONS) {
                     with(api, false, (context, request) -> context.fail(new ApiException(Errors.INVALID_REQUEST)));
@@ -175,7 +178,7 @@ final class TestSocketServer implements AutoCloseable {
                     .handle(context, (SaslAuthenticateRequestData) request));
         }
 
-        Builder with(ApiKeys api, boolean pipelined, BiConsumer<RequestContext, ApiMessage> body) {
+        public Builder with(ApiKeys api, boolean pipelined, BiConsumer<RequestContext, ApiMessage> body) {
             handlers.put(api, new TestHandler(api, pipelined, 0, body));
             return this;
         }
@@ -203,7 +206,7 @@ final class TestSocketServer implements AutoCloseable {
         }
 
         /** How clients connect; other brokers always use plaintext. */
-        Builder security(ListenerSecurity newSecurity) {
+        public Builder security(ListenerSecurity newSecurity) {
             this.security = newSecurity;
             return this;
         }
@@ -234,7 +237,7 @@ final class TestSocketServer implements AutoCloseable {
             return time(newTime);
         }
 
-        Builder transport(NetworkTransport newTransport) {
+        public Builder transport(NetworkTransport newTransport) {
             this.transport = newTransport;
             return this;
         }
@@ -255,7 +258,7 @@ final class TestSocketServer implements AutoCloseable {
             return this;
         }
 
-        TestSocketServer start() {
+        public TestSocketServer start() {
             return new TestSocketServer(this);
         }
     }

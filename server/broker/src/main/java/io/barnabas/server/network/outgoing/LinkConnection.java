@@ -16,7 +16,7 @@ import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.link.LinkException;
-import io.barnabas.server.network.FrameReceiveAllocator;
+import io.barnabas.server.network.memory.FrameReceiveAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;

@@ -1,0 +1,89 @@
+package io.barnabas.server.network.memory;
+
+import io.barnabas.common.network.FrameAccumulator;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.util.UncheckedBooleanSupplier;
+import java.util.function.IntFunction;
+
+/**
+ * Lets a socket read directly into the buffer of the current frame, so that its bytes are not copied later. Without a
+ * current frame, the size of a read adapts to the previous reads and their number of requests. So a client that sends
+ * very many small requests gets the same time as the others.
+ */
+public final class FrameReceiveAllocator implements RecvByteBufAllocator {
+    /** The number of requests after which a connection stops reading in one iteration of its event loop. */
+    static final int MAX_REQUESTS_PER_TURN = 64;
+
+    private static final int MIN_BYTES = 512;
+    private static final int FIRST_BYTES = 2 * 1024;
+    private static final int MAX_READS_PER_TURN = 4;
+
+    private static final AdaptiveRecvByteBufAllocator ADAPTIVE = adaptive();
+
+    private final FrameAccumulator accumulator;
+    private int limitBytes = FIRST_BYTES;
+    private int requests;
+
+    public FrameReceiveAllocator(FrameAccumulator accumulator) {
+        this.accumulator = accumulator;
+    }
+
+    private static AdaptiveRecvByteBufAllocator adaptive() {
+        AdaptiveRecvByteBufAllocator allocator =
+                new AdaptiveRecvByteBufAllocator(MIN_BYTES, FIRST_BYTES, FrameAccumulator.FREE_BYTES);
+        allocator.maxMessagesPerRead(MAX_READS_PER_TURN);
+        return allocator;
+    }
+
+    /** Counts a request that has begun in this iteration. */
+    public void onRequest() {
+        requests++;
+    }
+
+    /** Ends the iteration. The next one reads less if this one read too many requests. */
+    public void onTurnEnd() {
+        if (requests > MAX_REQUESTS_PER_TURN) {
+            limitBytes = Math.max(MIN_BYTES, limitBytes / 2);
+        } else if (requests < MAX_REQUESTS_PER_TURN / 2) {
+            limitBytes = Math.min(FrameAccumulator.FREE_BYTES, limitBytes * 2);
+        }
+        requests = 0;
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // Netty still declares this method with the old type.
+    public Handle newHandle() {
+        return new FrameHandle((ExtendedHandle) ADAPTIVE.newHandle(), accumulator::readBuffer);
+    }
+
+    /**
+     * Returns the allocator for the TLS records of an encrypted connection, from which the frames are decrypted. It has the same limits.
+     */
+    public RecvByteBufAllocator ofRecords(ByteBufAllocator allocator) {
+        return () -> new FrameHandle((ExtendedHandle) ADAPTIVE.newHandle(), allocator::ioBuffer);
+    }
+
+    private final class FrameHandle extends DelegatingHandle implements ExtendedHandle {
+        private final ExtendedHandle adaptive;
+        private final IntFunction<ByteBuf> buffers;
+
+        FrameHandle(ExtendedHandle adaptive, IntFunction<ByteBuf> buffers) {
+            super(adaptive);
+            this.adaptive = adaptive;
+            this.buffers = buffers;
+        }
+
+        @Override
+        public ByteBuf allocate(ByteBufAllocator allocator) {
+            return buffers.apply(Math.min(limitBytes, adaptive.guess()));
+        }
+
+        @Override
+        public boolean continueReading(UncheckedBooleanSupplier maybeMoreData) {
+            return requests < MAX_REQUESTS_PER_TURN && adaptive.continueReading(maybeMoreData);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.barnabas.server.network.response;
+
+/**
+ * Tracks for how long a connection has been idle or stalled. Between two sweeps of the {@code ConnectionSweeper} it only sets a flag, so
+ * that requests need not read the clock.
+ */
+public final class ActivityWatch {
+    /** The time without progress after which a connection counts as stalled. */
+    static final long STALL_NS = 3_000_000_000L;
+
+    /** The bytes that always count as progress of a request that holds shared memory. */
+    private static final int PROGRESS_BYTES = 64 * 1024;
+    /** This part of the memory that it holds counts too. Such a request arrives in 48 s, and clients give up after 30 s by default. */
+    private static final int PROGRESS_PARTS = 16;
+
+    private boolean active = true;
+    private long idleNs;
+    private long lastPending;
+    private long progressBytes;
+    private long stalledNs;
+
+    public void onActivity() {
+        active = true;
+    }
+
+    /**
+     * Whether nothing has happened for longer than {@code maxIdleNs} (negative: never). Call it at each sweep.
+     *
+     * @param pending a number that changes while responses are being sent
+     */
+    public boolean isIdle(long elapsedNs, long maxIdleNs, long pending) {
+        idleNs = active || pending != lastPending ? 0 : idleNs + elapsedNs;
+        active = false;
+        lastPending = pending;
+        return maxIdleNs >= 0 && idleNs > maxIdleNs;
+    }
+
+    /**
+     * Whether a request has stopped making progress. Call it at each sweep.
+     *
+     * @param heldBytes the shared memory of the request; 0 if it need not make progress
+     * @param receivedBytes all bytes that the connection has received
+     */
+    public boolean isStalled(long elapsedNs, long heldBytes, long receivedBytes) {
+        stalledNs += elapsedNs;
+        if (receivedBytes - progressBytes >= Math.min(PROGRESS_BYTES, heldBytes / PROGRESS_PARTS)) {
+            progressBytes = receivedBytes;
+            stalledNs = 0;
+        }
+        return stalledNs > STALL_NS;
+    }
+}

@@ -1,0 +1,182 @@
+package io.barnabas.server.network.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.message.ApiVersionsRequestData;
+import io.barnabas.common.message.SaslAuthenticateRequestData;
+import io.barnabas.common.message.SaslHandshakeRequestData;
+import io.barnabas.common.metrics.Gauge;
+import io.barnabas.common.metrics.Meter;
+import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.metrics.Readings;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.handler.security.SaslAuthenticateHandler;
+import io.barnabas.server.handler.security.SaslHandshakeHandler;
+import io.barnabas.server.network.TestClient;
+import io.barnabas.server.network.TestSocketServer;
+import io.barnabas.server.security.listener.BrokerSecurity;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class NetworkMetricsTest {
+    private static final short VERSION = 1;
+
+    private final Metrics metrics = new Metrics();
+
+    /** The sum of an attribute over the network threads. */
+    private double sum(String attribute, Map<String, String> tags) {
+        double[] sum = {0};
+        metrics.forEach((name, metric) -> {
+            boolean matches = name.type().equals("socket-server-metrics")
+                    && name.tags().entrySet().containsAll(tags.entrySet());
+            if (matches
+                    && metric instanceof Readings readings
+                    && readings.attributes().containsKey(attribute)) {
+                sum[0] += ((Number) readings.attributes().get(attribute).value()).doubleValue();
+            }
+        });
+        return sum[0];
+    }
+
+    private double sum(String attribute) {
+        return sum(attribute, Map.of("listener", "PLAINTEXT"));
+    }
+
+    private void awaitSum(double expected, String attribute) {
+        while (sum(attribute) != expected) {
+            Thread.onSpinWait();
+        }
+    }
+
+    @Test
+    void shouldCountEachByteOfALargeRequestOnce() {
+        try (TestSocketServer broker = TestSocketServer.start();
+                TestClient client = broker.connect()) {
+            broker.server.metrics().register(metrics);
+            byte[] request = TestClient.produce(1, 900_000);
+
+            client.send(request);
+            client.receive();
+
+            assertEquals(request.length, sum("incoming-byte-total"));
+        }
+    }
+
+    @Test
+    void shouldCountConnectionsAndWhatTheyTransfer() {
+        try (TestSocketServer broker = TestSocketServer.start()) {
+            broker.server.metrics().register(metrics);
+            byte[] request = TestClient.metadata(2);
+            byte[] hello = TestClient.frame(
+                    ApiKeys.API_VERSIONS,
+                    (short) 3,
+                    1,
+                    new ApiVersionsRequestData()
+                            .setClientSoftwareName("my-client")
+                            .setClientSoftwareVersion("1.0"));
+            int responseBytes;
+
+            // When
+            try (TestClient client = broker.connect()) {
+                client.send(hello);
+                responseBytes = client.receive().length;
+                client.send(request);
+                responseBytes += client.receive().length;
+                broker.server.metrics().update();
+                metrics.tick();
+
+                // Then
+                assertEquals(1, sum("connection-count"));
+                assertEquals(1, sum("connections", Map.of("clientSoftwareName", "my-client")));
+                assertEquals(0, sum("connections", Map.of("clientSoftwareName", "unknown")));
+                assertEquals(2, sum("response-total"), "received");
+                assertEquals(2, sum("request-total"), "sent");
+                assertEquals(request.length + hello.length, sum("incoming-byte-total"));
+                assertEquals(responseBytes, sum("outgoing-byte-total"));
+                assertEquals(1.0 / Meter.TICK_S, sum("connection-creation-rate"));
+                assertEquals(1.0 / Meter.TICK_S, sum("connection-accept-rate"));
+                assertEquals(0, sum("connection-count", Map.of("listener", "INTERNAL")));
+            }
+            awaitSum(1, "connection-close-total");
+            assertEquals(0, sum("connection-count"));
+            assertEquals(0, sum("connections", Map.of("clientSoftwareName", "my-client")));
+        }
+    }
+
+    @Test
+    void shouldCountLogins() {
+        // Given
+        KafkaConfig config = KafkaConfig.of(Map.of(
+                "zookeeper.connect", "zk:2181",
+                "listeners", "PLAINTEXT://:9092,SASL_PLAINTEXT://:9093",
+                "sasl.enabled.mechanisms", "PLAIN",
+                "connection.failed.authentication.delay.ms", "0",
+                "connections.max.reauth.ms", "3600000",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required user_alice=\"right\";"));
+        try (TestSocketServer broker = new TestSocketServer.Builder()
+                .security(new BrokerSecurity(config, null).listener("SASL_PLAINTEXT"))
+                .with(ApiKeys.SASL_HANDSHAKE, false, (context, request) -> new SaslHandshakeHandler()
+                        .handle(context, (SaslHandshakeRequestData) request))
+                .with(ApiKeys.SASL_AUTHENTICATE, false, (context, request) -> new SaslAuthenticateHandler()
+                        .handle(context, (SaslAuthenticateRequestData) request))
+                .start()) {
+            broker.server.metrics().register(metrics);
+
+            // When
+            try (TestClient old = broker.connect();
+                    TestClient client = broker.connect();
+                    TestClient stranger = broker.connect()) {
+                logIn(old, "right", (short) 0);
+                logIn(client, "right", VERSION);
+                logIn(client, "right", VERSION);
+                logIn(stranger, "wrong", VERSION);
+            }
+
+            // Then
+            assertEquals(2, sum("successful-authentication-total"));
+            assertEquals(1, sum("successful-authentication-no-reauth-total"), "the old client");
+            assertEquals(1, sum("successful-reauthentication-total"));
+            assertEquals(1, sum("failed-authentication-total"));
+        }
+    }
+
+    private static void logIn(TestClient client, String password, short version) {
+        byte[] token = ("\0alice\0" + password).getBytes(StandardCharsets.UTF_8);
+        client.send(TestClient.frame(
+                ApiKeys.SASL_HANDSHAKE, VERSION, 1, new SaslHandshakeRequestData().setMechanism("PLAIN")));
+        client.receive();
+        client.send(TestClient.frame(
+                ApiKeys.SASL_AUTHENTICATE, version, 2, new SaslAuthenticateRequestData().setAuthBytes(token)));
+        client.receive();
+    }
+
+    @Test
+    void shouldBeIdleWithoutClients() {
+        try (TestSocketServer broker = TestSocketServer.start()) {
+            // Given
+            broker.server.metrics().register(metrics);
+
+            // When
+            broker.server.metrics().update();
+            metrics.tick();
+
+            // Then
+            Meter handlers = (Meter) metrics.get(
+                    MetricName.of("kafka.server", "KafkaRequestHandlerPool", "RequestHandlerAvgIdlePercent"));
+            assertEquals(1, handlers.rate(1), 0.001);
+            assertEquals(1, handlers.meanRate(), 0.001);
+            MetricName thread =
+                    MetricName.of("kafka.network", "Processor", "IdlePercent").with("networkProcessor", "1");
+            assertEquals(1, (double) ((Gauge) metrics.get(thread)).value(), 0.001);
+            MetricName memory = MetricName.of("kafka.network", "SocketServer", "MemoryPoolAvailable");
+            assertTrue((long) ((Gauge) metrics.get(memory)).value() > 0);
+        }
+    }
+}
