@@ -4,7 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ClusterCoordination;
-import io.barnabas.feature.tier.StoreCalls;
+import io.barnabas.feature.tier.store.StoreCalls;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.link.BrokerLinks;

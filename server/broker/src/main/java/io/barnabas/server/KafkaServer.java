@@ -12,7 +12,7 @@ import io.barnabas.feature.Feature;
 import io.barnabas.feature.StorageContext;
 import io.barnabas.feature.audit.BrokerAuditor;
 import io.barnabas.feature.encryption.MasterKeys;
-import io.barnabas.feature.tier.StoreCalls;
+import io.barnabas.feature.tier.store.StoreCalls;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.BrokerConfigs;

@@ -6,6 +6,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.feature.tier.rules.MetadataReplay;
+import io.barnabas.feature.tier.store.AsyncSemaphore;
+import io.barnabas.feature.tier.store.StoreCalls;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;

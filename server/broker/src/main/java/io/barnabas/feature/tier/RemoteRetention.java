@@ -7,6 +7,7 @@ import io.barnabas.feature.tier.rules.Expiry.Extent;
 import io.barnabas.feature.tier.rules.Inventory;
 import io.barnabas.feature.tier.rules.StartRepair;
 import io.barnabas.feature.tier.rules.TierView;
+import io.barnabas.feature.tier.store.AsyncSemaphore;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.tier.RemoteSegment;

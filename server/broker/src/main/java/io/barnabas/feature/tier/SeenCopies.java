@@ -3,8 +3,10 @@ package io.barnabas.feature.tier;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.Uuid;
-import io.barnabas.feature.tier.StoreCalls.Watch;
 import io.barnabas.feature.tier.rules.TierView;
+import io.barnabas.feature.tier.store.AsyncSemaphore;
+import io.barnabas.feature.tier.store.StoreCalls;
+import io.barnabas.feature.tier.store.StoreCalls.Watch;
 import io.barnabas.storage.tier.RemoteSegment;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -11,6 +11,8 @@ import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.tier.rules.TierView;
+import io.barnabas.feature.tier.store.AsyncSemaphore;
+import io.barnabas.feature.tier.store.StoreCalls;
 import io.barnabas.server.quota.TokenBucket;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogTier;

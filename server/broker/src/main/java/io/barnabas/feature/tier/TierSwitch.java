@@ -9,6 +9,7 @@ import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.LeaveTierResponseData.LeavingReplica;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.tier.ReplicaPoll.Reply;
+import io.barnabas.feature.tier.metadata.TierMetadata;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.metadata.TopicImage;

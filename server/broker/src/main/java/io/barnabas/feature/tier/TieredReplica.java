@@ -8,6 +8,7 @@ import io.barnabas.feature.tier.rules.Lineage;
 import io.barnabas.feature.tier.rules.PartitionSegments;
 import io.barnabas.feature.tier.rules.StartRepair;
 import io.barnabas.feature.tier.rules.TierView;
+import io.barnabas.feature.tier.store.TierMetrics;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.partition.Follower;
 import io.barnabas.partition.Leader;

@@ -1,6 +1,7 @@
 package io.barnabas.feature.tier;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.feature.tier.store.StoreCalls;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteStore;
 import io.barnabas.storage.tier.SegmentFiles;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A store for copies and deletions, whose calls run on the test's thread. */
-final class PlayedStore implements StoreCalls, StoreCalls.Watch, RemoteStore {
+public final class PlayedStore implements StoreCalls, StoreCalls.Watch, RemoteStore {
     /** A copy that waits for the test. */
     record Held(Runnable call, CompletableFuture<?> result) {}
 

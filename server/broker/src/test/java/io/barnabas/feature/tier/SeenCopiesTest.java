@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.feature.tier.StoreCalls.Watch;
+import io.barnabas.feature.tier.store.StoreCalls.Watch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -22,6 +22,7 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.TierRegistry;
 import io.barnabas.feature.FeatureContext;
+import io.barnabas.feature.tier.metadata.MetadataCluster;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionImage;

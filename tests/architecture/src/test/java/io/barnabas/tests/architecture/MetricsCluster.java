@@ -218,7 +218,7 @@ final class MetricsCluster implements AutoCloseable {
     /** Registers the metrics that would need a plugin, an encrypted topic, a rolled segment, or each kind of failed request. */
     private void addMetricsOfUse() throws ReflectiveOperationException {
         ((PluginHost) get(broker, "plugins")).plugin("com.example.Plugin");
-        call(create("io.barnabas.feature.tier.TierMetrics", metrics), "onCopy", TOPIC);
+        call(create("io.barnabas.feature.tier.store.TierMetrics", metrics), "onCopy", TOPIC);
         call(create("io.barnabas.feature.encryption.TopicGauges", metrics), "show", Map.of(TOPIC, true));
         String replica = "io.barnabas.server.replica.";
         Object traffic = create(replica + "TopicTraffic", TOPIC, create(replica + "BrokerTraffic", metrics));

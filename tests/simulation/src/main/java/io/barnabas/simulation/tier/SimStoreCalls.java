@@ -1,6 +1,6 @@
 package io.barnabas.simulation.tier;
 
-import io.barnabas.feature.tier.StoreCalls;
+import io.barnabas.feature.tier.store.StoreCalls;
 import io.barnabas.simulation.tier.SimBucket.Fault;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimProcess;
