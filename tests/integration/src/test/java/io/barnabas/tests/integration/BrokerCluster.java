@@ -68,7 +68,7 @@ public final class BrokerCluster implements AutoCloseable {
     }
 
     /** Sets the release of Apache's brokers for later starts. */
-    BrokerCluster withApacheRelease(String release) {
+    public BrokerCluster withApacheRelease(String release) {
         brokers.forEach(broker -> broker.setApacheRelease(release));
         return this;
     }

@@ -160,7 +160,7 @@ public final class ClusterAdmin implements AutoCloseable {
      * Metadata can name a leader that does not take records yet. If Apache's broker gets ready between a new producer's first
      * two batches, it takes the second and never the first.
      */
-    void awaitServed(String topic) {
+    public void awaitServed(String topic) {
         // The admin client does not retry if it asks a broker that does not know the topic yet.
         Await.until(
                 "the leaders of " + topic + " answer",

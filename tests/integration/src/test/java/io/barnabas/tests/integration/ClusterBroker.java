@@ -74,7 +74,7 @@ public final class ClusterBroker {
     }
 
     /** Sets further variables for later starts. */
-    void setEnvironment(Map<String, String> variables) {
+    public void setEnvironment(Map<String, String> variables) {
         environment = variables;
     }
 

@@ -27,7 +27,7 @@ public final class Events {
 
     private Events() {}
 
-    static KafkaProducer<String, String> producer(String bootstrap, String codec) {
+    public static KafkaProducer<String, String> producer(String bootstrap, String codec) {
         return new KafkaProducer<>(
                 Map.of(
                         "bootstrap.servers", bootstrap,
@@ -58,7 +58,7 @@ public final class Events {
         }
     }
 
-    static String value(int n) {
+    public static String value(int n) {
         return "event " + n + " " + "x".repeat(n % 97);
     }
 
@@ -77,7 +77,7 @@ public final class Events {
     }
 
     /** Passes the records on one by one, for a topic that does not fit into the heap. */
-    static void forEach(
+    public static void forEach(
             String bootstrap,
             String topic,
             Map<String, String> further,

@@ -31,7 +31,7 @@ public record ExampleShell(Path folder, Map<String, String> replacements) {
         return process;
     }
 
-    RunningProcess run(String example, int exitCode) {
+    public RunningProcess run(String example, int exitCode) {
         RunningProcess process = start(example);
         try {
             assertEquals(exitCode, process.awaitExit(LIMIT), process::transcript);
@@ -42,7 +42,7 @@ public record ExampleShell(Path folder, Map<String, String> replacements) {
     }
 
     /** Stops an example that does not end by itself, once it has printed its first result. */
-    void stopAfter(String example, String firstResult) {
+    public void stopAfter(String example, String firstResult) {
         RunningProcess process = start(example);
         try {
             process.awaitLine(firstResult, LIMIT);

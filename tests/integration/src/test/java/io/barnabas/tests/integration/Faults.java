@@ -70,15 +70,15 @@ public final class Faults {
                 this::cutPower);
     }
 
-    void killLeader() {
+    public void killLeader() {
         kill("leader", admin.leader("orders", 0));
     }
 
-    void killController() {
+    public void killController() {
         kill("controller", admin.controller());
     }
 
-    void killCoordinator() {
+    public void killCoordinator() {
         // The hash of the group id selects the offsets partition, as in the broker.
         int partition = ("readers".hashCode() & Integer.MAX_VALUE)
                 % admin.describe("__consumer_offsets").size();
@@ -93,11 +93,11 @@ public final class Faults {
         awaitWhole();
     }
 
-    void pauseLeader() {
+    public void pauseLeader() {
         pause("leader", admin.leader("orders", 1));
     }
 
-    void pauseController() {
+    public void pauseController() {
         pause("controller", admin.controller());
     }
 
@@ -112,7 +112,7 @@ public final class Faults {
         awaitWhole();
     }
 
-    void killZooKeeperLeader(ZooKeeperEnsemble zooKeeper) {
+    public void killZooKeeperLeader(ZooKeeperEnsemble zooKeeper) {
         int leader = zooKeeper.leader();
         say("kill -9 of ZooKeeper's leader " + leader);
         zooKeeper.kill(leader);
@@ -123,7 +123,7 @@ public final class Faults {
     }
 
     /** Kills or stops each broker in turn and restarts it. Between restarts, waits only until the replicas are in sync. */
-    void restartInTurns() {
+    public void restartInTurns() {
         for (ClusterBroker broker : cluster.brokers()) {
             say("restart of " + broker.id());
             if (broker.id() % 2 == 0) {
@@ -138,7 +138,7 @@ public final class Faults {
     }
 
     /** Kills and restarts all brokers. Data in the page cache survives. */
-    void killEverybody() {
+    public void killEverybody() {
         say("kill -9 of everybody");
         cluster.brokers().forEach(ClusterBroker::kill);
         cluster.brokers().forEach(broker -> broker.launch(broker.product()));
@@ -147,7 +147,7 @@ public final class Faults {
     }
 
     /** The followers stop one after the other. Then the leader, alone in the in-sync sets, gets an empty disk and starts first. */
-    void replaceDiskOfLastReplica() {
+    public void replaceDiskOfLastReplica() {
         ClusterBroker last = cluster.broker(admin.leader("orders", 0));
         say("empty disk for the last in-sync replica " + last.id());
         List<ClusterBroker> others =
@@ -161,7 +161,7 @@ public final class Faults {
     }
 
     /** All brokers die at once, and a leader loses the records that it has written last. */
-    void cutPower() {
+    public void cutPower() {
         ClusterBroker leader = cluster.broker(admin.leader("orders", 0));
         say("power cut, in which " + leader.id() + " loses its page cache");
         Map<File, Long> flushed = activeSegments(leader).stream().collect(Collectors.toMap(file -> file, File::length));
@@ -199,11 +199,11 @@ public final class Faults {
         }
     }
 
-    void isolateLeader(NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {
+    public void isolateLeader(NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {
         isolate("leader", admin.leader("orders", 0), network, zooKeeper);
     }
 
-    void isolateController(NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {
+    public void isolateController(NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {
         isolate("controller", admin.controller(), network, zooKeeper);
     }
 
@@ -221,7 +221,7 @@ public final class Faults {
     }
 
     /** Cuts each direction between a leader and a follower in turn. Both still reach ZooKeeper and all other nodes. */
-    void cutFollowerFromLeader(NetworkNamespaces network) {
+    public void cutFollowerFromLeader(NetworkNamespaces network) {
         int leader = admin.leader("orders", 0);
         int follower = leader % cluster.brokers().size() + 1;
         say("cut between leader " + leader + " and follower " + follower);

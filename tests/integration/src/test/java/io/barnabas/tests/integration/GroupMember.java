@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** A group member that runs Apache's Java consumer on its own thread. It polls, records the values, and commits. */
-final class GroupMember implements AutoCloseable {
+public final class GroupMember implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final KafkaConsumer<String, String> consumer;
@@ -26,7 +26,7 @@ final class GroupMember implements AutoCloseable {
     private final Set<String> seen;
 
     /** @param seen collects the values that all members of the group read */
-    GroupMember(String bootstrap, String group, String topic, Set<String> seen, Map<String, String> settings) {
+    public GroupMember(String bootstrap, String group, String topic, Set<String> seen, Map<String, String> settings) {
         Map<String, Object> all = new HashMap<>(Map.of(
                 "bootstrap.servers", bootstrap,
                 "group.id", group,
@@ -41,7 +41,7 @@ final class GroupMember implements AutoCloseable {
         thread.start();
     }
 
-    GroupMember(String bootstrap, String group, String topic) {
+    public GroupMember(String bootstrap, String group, String topic) {
         this(bootstrap, group, topic, ConcurrentHashMap.newKeySet(), Map.of());
     }
 
@@ -74,7 +74,7 @@ final class GroupMember implements AutoCloseable {
         }
     }
 
-    Set<TopicPartition> owned() {
+    public Set<TopicPartition> owned() {
         Throwable thrown = failure.get();
         if (thrown != null) {
             throw new AssertionError("a member failed", thrown);
@@ -82,11 +82,11 @@ final class GroupMember implements AutoCloseable {
         return owned;
     }
 
-    int generation() {
+    public int generation() {
         return generation;
     }
 
-    Set<String> seen() {
+    public Set<String> seen() {
         return seen;
     }
 

@@ -25,21 +25,21 @@ import org.apache.kafka.common.config.ConfigResource;
  * The cluster of the tests of encryption and erasure. Brokers 1 and 2 are ours, with one key file and two log directories each. Broker 3
  * may be Apache's. Deleted files stay for the default minute, so a search finds those that a broker has not removed at once.
  */
-final class KeyedCluster implements AutoCloseable {
-    static final Duration LIMIT = Duration.ofSeconds(60);
-    static final String ENCRYPTION = "barnabas.encryption";
-    static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
+public final class KeyedCluster implements AutoCloseable {
+    public static final Duration LIMIT = Duration.ofSeconds(60);
+    public static final String ENCRYPTION = "barnabas.encryption";
+    public static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
 
-    final Path keyFile;
-    final ZooKeeperEnsemble zooKeeper;
-    final BrokerCluster brokers;
-    final ClusterAdmin admin;
-    final KeyedRecords records;
+    public final Path keyFile;
+    public final ZooKeeperEnsemble zooKeeper;
+    public final BrokerCluster brokers;
+    public final ClusterAdmin admin;
+    public final KeyedRecords records;
 
     private final Path work;
 
     /** Starts only ZooKeeper. */
-    KeyedCluster(Path work, String... further) {
+    public KeyedCluster(Path work, String... further) {
         this.work = work;
         keyFile = work.resolve("master.key");
         createKeyFile(keyFile);
@@ -66,22 +66,22 @@ final class KeyedCluster implements AutoCloseable {
         records = new KeyedRecords(brokers);
     }
 
-    ClusterBroker broker(int id) {
+    public ClusterBroker broker(int id) {
         return brokers.broker(id);
     }
 
-    void launch(int id, Product product) {
+    public void launch(int id, Product product) {
         Path data = broker(id).dataDir();
         broker(id).launch(product, "log.dirs=" + data.resolve("a") + "," + data.resolve("b"));
     }
 
-    void start(int id, Product product) {
+    public void start(int id, Product product) {
         launch(id, product);
         broker(id).awaitStarted();
     }
 
     /** Creates a topic with these replicas of partitions 0, 1, ... */
-    void create(String topic, List<List<Integer>> assignment, Map<String, String> configs) {
+    public void create(String topic, List<List<Integer>> assignment, Map<String, String> configs) {
         Map<Integer, List<Integer>> replicas = new HashMap<>();
         assignment.forEach(each -> replicas.put(replicas.size(), each));
         admin.create(
@@ -89,7 +89,7 @@ final class KeyedCluster implements AutoCloseable {
                 assignment.get(0).size());
     }
 
-    void set(ConfigResource resource, String name, String value) {
+    public void set(ConfigResource resource, String name, String value) {
         AlterConfigOp change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
         ClusterAdmin.get(admin.admin()
                 .incrementalAlterConfigs(Map.of(resource, List.of(change)))
@@ -97,7 +97,7 @@ final class KeyedCluster implements AutoCloseable {
     }
 
     /** Moves a replica of partition 0 to the broker's other log directory. That leaves a directory which ends with -delete. */
-    void moveToOtherDirectory(String topic, int id) {
+    public void moveToOtherDirectory(String topic, int id) {
         Path from = segments(topic, id).get(0).getParent().getParent();
         Path to = from.resolveSibling(from.endsWith("a") ? "b" : "a");
         TopicPartitionReplica replica = new TopicPartitionReplica(topic, 0, id);
@@ -113,33 +113,33 @@ final class KeyedCluster implements AutoCloseable {
     }
 
     /** The {@code .log} files of partition 0. */
-    List<Path> segments(String topic, int id) {
+    public List<Path> segments(String topic, int id) {
         List<Path> files = Marks.files(broker(id), ".*/" + topic + "-0/\\d+\\.log");
         assertFalse(files.isEmpty(), "broker " + id + " has " + topic);
         return files;
     }
 
     /** Returns the name of the key. */
-    String createKeyFile(Path file) {
+    public String createKeyFile(Path file) {
         return keyName(expect(0, Installation.run(work, "kafka-encryption.sh", "--create-key-file", file.toString())));
     }
 
     /** The first name of a master key in a text. */
-    static String keyName(String text) {
+    public static String keyName(String text) {
         Matcher name = Pattern.compile("file:[0-9a-f]{8}").matcher(text);
         assertTrue(name.find(), text);
         return name.group();
     }
 
     /** Starts a command for this cluster. Blanks separate the arguments. */
-    RunningProcess command(String script, String arguments) {
+    public RunningProcess command(String script, String arguments) {
         List<String> all = new ArrayList<>(List.of("--bootstrap-server", brokers.bootstrap()));
         all.addAll(List.of(arguments.split(" ")));
         return Installation.start(work, script, all.toArray(String[]::new));
     }
 
     /** Runs kafka-dump-log.sh on the segments of partition 0 of both brokers. */
-    RunningProcess dump(String topic, String... options) {
+    public RunningProcess dump(String topic, String... options) {
         List<Path> files = new ArrayList<>(segments(topic, 1));
         files.addAll(segments(topic, 2));
         List<String> all = new ArrayList<>(List.of(options));
@@ -151,7 +151,7 @@ final class KeyedCluster implements AutoCloseable {
     }
 
     /** Checks the exit code and parts of the output, and returns the output. */
-    static String expect(int exitCode, RunningProcess command, String... texts) {
+    public static String expect(int exitCode, RunningProcess command, String... texts) {
         try (command) {
             assertEquals(exitCode, command.awaitExit(LIMIT), command::transcript);
         }

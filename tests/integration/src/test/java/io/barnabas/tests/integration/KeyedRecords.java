@@ -19,7 +19,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Writes records with Apache's producer, and remembers the offset at which a consumer must find each. A value contains its key. */
-final class KeyedRecords {
+public final class KeyedRecords {
     private static final Comparator<Entry> ORDER =
             Comparator.comparingInt(Entry::partition).thenComparingLong(Entry::offset);
     private static final String PADDING = " and some more text".repeat(10);
@@ -28,8 +28,8 @@ final class KeyedRecords {
     private final Map<String, List<Entry>> byTopic = new HashMap<>();
     private int sequence;
 
-    record Entry(int partition, long offset, String key, String value) {
-        static Entry of(ConsumerRecord<String, String> record) {
+    public record Entry(int partition, long offset, String key, String value) {
+        public static Entry of(ConsumerRecord<String, String> record) {
             return new Entry(record.partition(), record.offset(), record.key(), record.value());
         }
     }
@@ -39,7 +39,7 @@ final class KeyedRecords {
     }
 
     /** An idempotent producer with small batches, so that a segment has several. */
-    KafkaProducer<String, String> producer(Map<String, String> further) {
+    public KafkaProducer<String, String> producer(Map<String, String> further) {
         Map<String, Object> settings =
                 new HashMap<>(Map.of("bootstrap.servers", cluster.bootstrap(), "batch.size", "4096", "linger.ms", "5"));
         settings.putAll(further);
@@ -47,7 +47,8 @@ final class KeyedRecords {
     }
 
     /** Writes records of about 250 bytes to the partitions in turn, and returns them when all are acknowledged. */
-    List<Entry> write(KafkaProducer<String, String> producer, String topic, int count, IntFunction<String> keys) {
+    public List<Entry> write(
+            KafkaProducer<String, String> producer, String topic, int count, IntFunction<String> keys) {
         int partitions = producer.partitionsFor(topic).size();
         List<ProducerRecord<String, String>> records = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -69,28 +70,28 @@ final class KeyedRecords {
     }
 
     /** The same with a new producer. */
-    List<Entry> write(String topic, String codec, int count, IntFunction<String> keys) {
+    public List<Entry> write(String topic, String codec, int count, IntFunction<String> keys) {
         try (KafkaProducer<String, String> producer = producer(Map.of("compression.type", codec))) {
             return write(producer, topic, count, keys);
         }
     }
 
     /** These records must not be found any more. */
-    void forget(String topic, Predicate<Entry> gone) {
+    public void forget(String topic, Predicate<Entry> gone) {
         byTopic.get(topic).removeIf(gone);
     }
 
     /** By partition and offset. */
-    List<Entry> expected(String topic) {
+    public List<Entry> expected(String topic) {
         return byTopic.get(topic).stream().sorted(ORDER).toList();
     }
 
     /** Reads the committed records, each partition with one fetch. */
-    List<Entry> read(String topic) {
+    public List<Entry> read(String topic) {
         return read(topic, "read_committed");
     }
 
-    List<Entry> read(String topic, String isolation) {
+    public List<Entry> read(String topic, String isolation) {
         Map<String, String> settings = Map.of(
                 "isolation.level", isolation, "max.partition.fetch.bytes", "16000000", "fetch.max.wait.ms", "10");
         return Events.read(cluster.bootstrap(), topic, settings).values().stream()
@@ -99,7 +100,7 @@ final class KeyedRecords {
                 .toList();
     }
 
-    void assertServed(String... topics) {
+    public void assertServed(String... topics) {
         for (String topic : topics) {
             assertFalse(expected(topic).isEmpty(), topic);
             assertIterableEquals(expected(topic), read(topic), topic);

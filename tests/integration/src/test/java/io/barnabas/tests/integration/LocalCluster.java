@@ -10,11 +10,11 @@ import java.util.Map;
 
 /** One ZooKeeper and one broker, started by the classic scripts on free ports of loopback. */
 public final class LocalCluster implements AutoCloseable {
-    static final Duration START_LIMIT = Duration.ofMinutes(2);
+    public static final Duration START_LIMIT = Duration.ofMinutes(2);
 
-    final Path work;
-    final int zooKeeperPort = Ports.free();
-    final int brokerPort = Ports.free();
+    public final Path work;
+    public final int zooKeeperPort = Ports.free();
+    public final int brokerPort = Ports.free();
     private final Map<String, String> brokerEnvironment;
     private RunningProcess zooKeeper;
     private RunningProcess broker;
@@ -94,7 +94,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** @param prefix the words before the command, for example to set a limit */
-    RunningProcess launchBroker(List<String> prefix, String... overrides) {
+    public RunningProcess launchBroker(List<String> prefix, String... overrides) {
         List<String> arguments = new ArrayList<>();
         arguments.add(brokerProperties().toString());
         for (String override : overrides) {

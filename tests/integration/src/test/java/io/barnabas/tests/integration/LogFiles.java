@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Checks the files of a stopped cluster. Apache's DumpLogSegments must accept them, and the replicas must be identical. */
 public final class LogFiles {
-    static final String ALL_KINDS = "log|index|timeindex|txnindex|snapshot";
+    public static final String ALL_KINDS = "log|index|timeindex|txnindex|snapshot";
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final List<String> COMPLAINTS =
@@ -46,7 +46,7 @@ public final class LogFiles {
     }
 
     /** Checks only the files with these extensions, such as {@code log|snapshot}. */
-    static void assertDumpsClean(Path work, BrokerCluster cluster, String endings) {
+    public static void assertDumpsClean(Path work, BrokerCluster cluster, String endings) {
         List<Path> files = new ArrayList<>();
         cluster.brokers().forEach(broker -> files.addAll(filesOf(broker, endings)));
         assertTrue(files.size() > cluster.brokers().size(), "there are files: " + files);
@@ -100,7 +100,7 @@ public final class LogFiles {
     }
 
     /** Waits until the replicas of a running cluster have the same size. A stop could leave a follower behind. */
-    static void awaitReplicated(BrokerCluster cluster, String... topics) {
+    public static void awaitReplicated(BrokerCluster cluster, String... topics) {
         Await.until("the followers have every record", LIMIT, () -> {
             Map<Path, Integer> sizes = new HashMap<>();
             return cluster.brokers().stream()

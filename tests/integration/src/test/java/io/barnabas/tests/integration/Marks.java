@@ -21,22 +21,22 @@ import org.apache.kafka.common.record.RecordBatch;
 import org.apache.kafka.common.record.Records;
 
 /** Searches the files of running brokers for a text, as a thief of their disks would. Apache's library decompresses the batches. */
-final class Marks {
+public final class Marks {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private Marks() {}
 
-    static void assertNowhere(BrokerCluster cluster, String mark) {
+    public static void assertNowhere(BrokerCluster cluster, String mark) {
         assertEquals(List.of(), filesWith(cluster, mark), mark + " is readable");
     }
 
-    static List<Path> filesWith(BrokerCluster cluster, String mark) {
+    public static List<Path> filesWith(BrokerCluster cluster, String mark) {
         return cluster.brokers().stream()
                 .flatMap(broker -> filesWith(broker, mark).stream())
                 .toList();
     }
 
-    static List<Path> filesWith(ClusterBroker broker, String mark) {
+    public static List<Path> filesWith(ClusterBroker broker, String mark) {
         return files(broker, file -> {
             byte[] content = read(file);
             return has(ByteBuffer.wrap(content), mark) || hasInBatch(content, mark);
@@ -44,7 +44,7 @@ final class Marks {
     }
 
     /** The files below the broker's data directory whose whole path matches. */
-    static List<Path> files(ClusterBroker broker, String regex) {
+    public static List<Path> files(ClusterBroker broker, String regex) {
         return files(broker, file -> file.toString().matches(regex));
     }
 
@@ -66,7 +66,7 @@ final class Marks {
         return found.get();
     }
 
-    static byte[] read(Path file) {
+    public static byte[] read(Path file) {
         try {
             return Files.readAllBytes(file);
         } catch (IOException e) {

@@ -10,7 +10,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** An idempotent producer of either client library with acks=all. Its time-outs are long enough for an outage. */
-interface RecordSink extends AutoCloseable {
+public interface RecordSink extends AutoCloseable {
     Map<String, String> SETTINGS = Map.of(
             "acks", "all",
             "enable.idempotence", "true",

@@ -15,22 +15,22 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** Observes the replicas and throttles of one topic from outside: with Apache's admin client, and in the brokers' output. */
-final class ReplicaObserver {
+public final class ReplicaObserver {
     /** The replica of a partition on a broker. */
-    record Replica(int partition, int broker) {}
+    public record Replica(int partition, int broker) {}
 
     private final BrokerCluster cluster;
     private final ClusterAdmin admin;
     private final String topic;
 
-    ReplicaObserver(BrokerCluster cluster, ClusterAdmin admin, String topic) {
+    public ReplicaObserver(BrokerCluster cluster, ClusterAdmin admin, String topic) {
         this.cluster = cluster;
         this.admin = admin;
         this.topic = topic;
     }
 
     /** The brokers of each partition, the preferred leader first. */
-    Map<Integer, List<Integer>> assignment() {
+    public Map<Integer, List<Integer>> assignment() {
         Map<Integer, List<Integer>> found = new TreeMap<>();
         admin.describe(topic)
                 .forEach((partition, info) -> found.put(
@@ -38,7 +38,7 @@ final class ReplicaObserver {
         return found;
     }
 
-    boolean isMoving() {
+    public boolean isMoving() {
         return !get(admin.admin().listPartitionReassignments().reassignments()).isEmpty();
     }
 
@@ -46,7 +46,7 @@ final class ReplicaObserver {
      * The bytes of each replica on a running broker, by partition. For Apache's broker it leaves out the logs that have moved
      * away while the broker was down, because that broker never deletes them.
      */
-    Map<Integer, Long> sizes(int broker) {
+    public Map<Integer, Long> sizes(int broker) {
         Map<Integer, Long> sizes = logs(broker);
         if (cluster.broker(broker).product() == Product.APACHE) {
             Map<Integer, List<Integer>> assignment = assignment();
@@ -56,7 +56,7 @@ final class ReplicaObserver {
     }
 
     /** The bytes of all its logs, by partition. */
-    Map<Integer, Long> logs(int broker) {
+    public Map<Integer, Long> logs(int broker) {
         Map<Integer, Long> sizes = new TreeMap<>();
         for (LogDirDescription logDir : get(admin.admin()
                         .describeLogDirs(Set.of(broker))
@@ -72,12 +72,12 @@ final class ReplicaObserver {
         return sizes;
     }
 
-    long bytes(int broker) {
+    public long bytes(int broker) {
         return sizes(broker).values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Every replica that a broker has ever created, once for each time. Polling could miss a short-lived one. */
-    List<Replica> created() {
+    public List<Replica> created() {
         Pattern line = Pattern.compile("Created log for partition " + topic + "-(\\d+) ");
         List<Replica> created = new ArrayList<>();
         for (ClusterBroker broker : cluster.brokers()) {
@@ -89,7 +89,7 @@ final class ReplicaObserver {
     }
 
     /** The values of the throttle settings of the topic and these brokers, by "RESOURCE SETTING". */
-    Map<String, Set<String>> throttles(List<Integer> brokers) {
+    public Map<String, Set<String>> throttles(List<Integer> brokers) {
         List<ConfigResource> resources = new ArrayList<>();
         resources.add(new ConfigResource(ConfigResource.Type.TOPIC, topic));
         brokers.forEach(id -> resources.add(new ConfigResource(ConfigResource.Type.BROKER, id.toString())));

@@ -249,7 +249,7 @@ public final class RunningProcess implements AutoCloseable {
     }
 
     /** The last lines of each stream. */
-    String transcript(int maxLines) {
+    public String transcript(int maxLines) {
         return "--- " + name + " stdout\n" + last(maxLines, out()) + "\n--- stderr\n" + last(maxLines, err());
     }
 

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The ports and settings of a broker with a listener of every protocol, and ACLs. Clients of PLAINTEXT are super users. */
-final class SecuredListeners {
-    final int ssl = Ports.free();
-    final int saslPlaintext = Ports.free();
-    final int saslSsl = Ports.free();
+public final class SecuredListeners {
+    public final int ssl = Ports.free();
+    public final int saslPlaintext = Ports.free();
+    public final int saslSsl = Ports.free();
     final int http = Ports.free();
 
     /** @param plaintext host:port */
-    String[] settings(TestSecurity security, String plaintext) {
+    public String[] settings(TestSecurity security, String plaintext) {
         List<String> settings = new ArrayList<>(security.brokerTls());
         settings.addAll(List.of(
                 "listeners=PLAINTEXT://" + plaintext + ",SSL://127.0.0.1:" + ssl + ",SASL_PLAINTEXT://127.0.0.1:"

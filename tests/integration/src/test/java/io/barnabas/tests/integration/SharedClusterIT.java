@@ -3,7 +3,7 @@ package io.barnabas.tests.integration;
 import static io.barnabas.tests.integration.KeyedCluster.LIMIT;
 import static io.barnabas.tests.integration.KeyedCluster.expect;
 import static io.barnabas.tests.integration.Product.BARNABAS;
-import static io.barnabas.tests.integration.ToolsIT.assertSays;
+import static io.barnabas.tests.integration.commands.ToolsIT.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,6 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
 import io.barnabas.tests.integration.KeyedRecords.Entry;
+import io.barnabas.tests.integration.replication.FailoverDrillIT;
+import io.barnabas.tests.integration.security.ErasureIT;
+import io.barnabas.tests.integration.security.SecurityIT;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

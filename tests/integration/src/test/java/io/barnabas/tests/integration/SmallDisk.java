@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** A tmpfs volume of a few megabytes for a broker's data. Closing it unmounts it. */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
     private static final int LIMIT_S = 20;
 
     private final Path mountPoint;
@@ -20,7 +20,7 @@ final class SmallDisk implements AutoCloseable {
     }
 
     /** Returns why no volume can be mounted here, or an empty string if one can. */
-    static String obstacle(Path work) {
+    public static String obstacle(Path work) {
         try (SmallDisk trial = mounted(work.resolve("trial"), 1)) {
             return "";
         } catch (IllegalStateException e) {
@@ -28,7 +28,7 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    static SmallDisk mounted(Path mountPoint, int megabytes) {
+    public static SmallDisk mounted(Path mountPoint, int megabytes) {
         try {
             Files.createDirectories(mountPoint);
         } catch (IOException e) {
@@ -39,7 +39,7 @@ final class SmallDisk implements AutoCloseable {
     }
 
     /** Writes a file of zeros until at most {@code leave} bytes are free. With 0, writes until the disk is full. */
-    void fillUp(long leave) throws IOException {
+    public void fillUp(long leave) throws IOException {
         byte[] zeros = new byte[4096];
         FileStore volume = Files.getFileStore(mountPoint);
         try (OutputStream out = Files.newOutputStream(filler())) {
@@ -53,7 +53,7 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    void removeFilling() throws IOException {
+    public void removeFilling() throws IOException {
         Files.deleteIfExists(filler());
     }
 
@@ -61,11 +61,11 @@ final class SmallDisk implements AutoCloseable {
         return mountPoint.resolve(".filling");
     }
 
-    long usableBytes() throws IOException {
+    public long usableBytes() throws IOException {
         return Files.getFileStore(mountPoint).getUsableSpace();
     }
 
-    static void run(String... command) {
+    public static void run(String... command) {
         try {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();

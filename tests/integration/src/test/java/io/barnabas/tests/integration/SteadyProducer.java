@@ -25,7 +25,7 @@ public final class SteadyProducer implements AutoCloseable {
      *
      * @param perSecond records per second over all partitions
      */
-    SteadyProducer(RecordSink sink, String topic, int partitions, int perSecond) {
+    public SteadyProducer(RecordSink sink, String topic, int partitions, int perSecond) {
         this.sink = sink;
         this.topic = topic;
         this.perSecond = perSecond;

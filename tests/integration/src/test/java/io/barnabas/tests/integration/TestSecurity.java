@@ -40,11 +40,11 @@ public final class TestSecurity {
     }
 
     /** The certificate of the brokers, in a file that a test may replace. */
-    Path brokerKeyStore() {
+    public Path brokerKeyStore() {
         return keyStore;
     }
 
-    TestCertificates certificates() {
+    public TestCertificates certificates() {
         return certificates;
     }
 
@@ -60,7 +60,7 @@ public final class TestSecurity {
     }
 
     /** A login entry for a user with a password. */
-    static String jaas(String mechanism, String user, String... furtherOptions) {
+    public static String jaas(String mechanism, String user, String... furtherOptions) {
         String module = mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
         return "org.apache.kafka.common.security." + module + " required username=\"" + user + "\" password=\"" + user
                 + "-secret\" " + String.join(" ", furtherOptions) + ";";
@@ -97,7 +97,7 @@ public final class TestSecurity {
     }
 
     /** Settings of a client that logs in. */
-    Map<String, String> client(String protocol, String mechanism, String user) {
+    public Map<String, String> client(String protocol, String mechanism, String user) {
         Map<String, String> settings = tlsClient();
         settings.put("security.protocol", protocol);
         settings.put("sasl.mechanism", mechanism);
@@ -106,7 +106,7 @@ public final class TestSecurity {
     }
 
     /** Creates users with SCRAM credentials before the first broker starts. */
-    static void createUsers(Path work, String zooKeeper, String... users) {
+    public static void createUsers(Path work, String zooKeeper, String... users) {
         for (String user : users) {
             List<String> arguments = new ArrayList<>(List.of("--zookeeper", zooKeeper, "--alter"));
             arguments.addAll(List.of("--entity-type", "users", "--entity-name", user));
@@ -119,7 +119,7 @@ public final class TestSecurity {
     }
 
     /** TLS with the key store and the trust store that these settings of a client name. */
-    static SSLContext sslContext(Map<String, String> client) throws Exception {
+    public static SSLContext sslContext(Map<String, String> client) throws Exception {
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(load(client.get("ssl.truststore.location")));
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");

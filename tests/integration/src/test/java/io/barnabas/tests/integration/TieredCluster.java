@@ -16,11 +16,11 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /** ZooKeeper and brokers of either kind that share the store of {@code com.example.plugins.FolderStorageManager}. It starts no broker. */
-final class TieredCluster implements AutoCloseable {
-    static final Duration LIMIT = Duration.ofMinutes(3);
+public final class TieredCluster implements AutoCloseable {
+    public static final Duration LIMIT = Duration.ofMinutes(3);
 
     /** A setting of the store. Its errors contain it. */
-    static final String PASSWORD = "swordfish";
+    public static final String PASSWORD = "swordfish";
     /** A tiered topic with small segments that leave the brokers soon. */
     static final Map<String, String> TOPIC_SETTINGS = Map.of(
             "remote.storage.enable", "true",
@@ -29,17 +29,17 @@ final class TieredCluster implements AutoCloseable {
             "local.retention.bytes", "1",
             "file.delete.delay.ms", "0");
 
-    final BrokerCluster brokers;
-    final ClusterAdmin admin;
-    final ZooKeeperEnsemble zooKeeper;
+    public final BrokerCluster brokers;
+    public final ClusterAdmin admin;
+    public final ZooKeeperEnsemble zooKeeper;
     private final Path store;
 
-    TieredCluster(Path work, int size, String... further) throws IOException {
+    public TieredCluster(Path work, int size, String... further) throws IOException {
         this(work, size, pluginSettings(work, size), further);
     }
 
     /** A cluster with the built-in store instead. */
-    static TieredCluster withStore(Path work, int size, String... settings) throws IOException {
+    public static TieredCluster withStore(Path work, int size, String... settings) throws IOException {
         return new TieredCluster(work, size, List.of(), settings);
     }
 
@@ -73,27 +73,27 @@ final class TieredCluster implements AutoCloseable {
         admin = new ClusterAdmin(brokers);
     }
 
-    void create(String topic, Map<Integer, List<Integer>> replicas) {
+    public void create(String topic, Map<Integer, List<Integer>> replicas) {
         admin.create(
                 new NewTopic(topic, replicas).configs(TOPIC_SETTINGS),
                 replicas.get(0).size());
     }
 
-    long offset(TopicPartition partition, OffsetSpec spec) {
+    public long offset(TopicPartition partition, OffsetSpec spec) {
         return admin.offset(partition, spec);
     }
 
     /** Waits until the leader has the records below an offset only in the store. */
-    void awaitOnlyRemote(TopicPartition partition, long offset) {
+    public void awaitOnlyRemote(TopicPartition partition, long offset) {
         await(partition + " is remote below " + offset, () -> offset(partition, OffsetSpec.earliestLocal()) >= offset);
     }
 
-    void await(String what, Await.Condition condition) {
+    public void await(String what, Await.Condition condition) {
         Await.until(what, LIMIT, condition, brokers::state);
     }
 
     /** The names of a partition's segments in the store, also of unfinished ones. */
-    List<String> segments(TopicPartition partition) throws IOException {
+    public List<String> segments(TopicPartition partition) throws IOException {
         try (Stream<Path> all = Files.list(store)) {
             return all.map(path -> path.getFileName().toString())
                     .filter(name -> name.startsWith(partition + "."))
@@ -102,7 +102,7 @@ final class TieredCluster implements AutoCloseable {
     }
 
     /** The files of a built-in store, without its generations, which come and go. */
-    static Stream<Path> filesIn(Path folder) {
+    public static Stream<Path> filesIn(Path folder) {
         File[] children =
                 folder.endsWith("generations") ? null : folder.toFile().listFiles();
         return children == null
@@ -111,13 +111,13 @@ final class TieredCluster implements AutoCloseable {
     }
 
     /** Begins a fault of the store, such as {@code hang-copy} or {@code fail-read}. Closing the result ends it. */
-    AutoCloseable fault(String name) throws IOException {
+    public AutoCloseable fault(String name) throws IOException {
         Path file = Files.createFile(store.resolve(name));
         return () -> Files.delete(file);
     }
 
     /** Waits until a call of this broker hangs in the store. */
-    void awaitHanging(ClusterBroker broker) throws IOException {
+    public void awaitHanging(ClusterBroker broker) throws IOException {
         Path mark = store.resolve("hanging-" + broker.id());
         Files.deleteIfExists(mark);
         await("a call of broker " + broker.id() + " hangs", () -> Files.exists(mark));

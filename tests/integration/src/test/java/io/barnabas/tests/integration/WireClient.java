@@ -29,7 +29,7 @@ public final class WireClient implements AutoCloseable {
         this("127.0.0.1", port, clientId);
     }
 
-    WireClient(String host, int port, String clientId) {
+    public WireClient(String host, int port, String clientId) {
         this(new Socket(), host, port, clientId);
     }
 

@@ -90,19 +90,19 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
     }
 
     /** Starts servers on loopback that serve metrics for Prometheus, and whose settings allow no four-letter word. */
-    static ZooKeeperEnsemble startedWithMetrics(Path work, int servers) {
+    public static ZooKeeperEnsemble startedWithMetrics(Path work, int servers) {
         ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(work, Collections.nCopies(servers, Place.LOOPBACK));
         ensemble.withMetrics = true;
         return started(ensemble);
     }
 
     /** Starts the server that a release of Apache Kafka contains. */
-    static ZooKeeperEnsemble ofApache(Path work, String release) {
+    public static ZooKeeperEnsemble ofApache(Path work, String release) {
         return ofOther(work, file -> ApacheKafka.java("zookeeper", work, List.of(), release, APACHES_MAIN, file));
     }
 
     /** Starts a release of ZooKeeper that the pom downloads. Its logging libraries come from Apache Kafka. */
-    static ZooKeeperEnsemble ofRelease(Path work, String release) {
+    public static ZooKeeperEnsemble ofRelease(Path work, String release) {
         Path tests = Installation.HOME.resolve("tests");
         String jars =
                 tests + "/integration/target/zookeeper/" + release + "/*:" + tests + "/apache-kafka/target/libs/*";
@@ -123,7 +123,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
     }
 
     /** The addresses for Prometheus. */
-    List<String> metricsAddresses() {
+    public List<String> metricsAddresses() {
         return members.stream()
                 .map(member -> member.place.address(member.metricsPort))
                 .toList();
@@ -262,7 +262,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         }
     }
 
-    byte[] data(String path) throws IOException, InterruptedException, KeeperException {
+    public byte[] data(String path) throws IOException, InterruptedException, KeeperException {
         try (ZooKeeper client = new ZooKeeper(connect(), (int) LIMIT.toMillis(), event -> {})) {
             return client.getData(path, false, null);
         }

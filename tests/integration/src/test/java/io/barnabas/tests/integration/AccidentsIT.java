@@ -1,9 +1,0 @@
-package io.barnabas.tests.integration;
-
-import io.barnabas.tests.integration.accident.AccidentScenarios;
-
-/**
- * Runs the {@link AccidentScenarios}. They wait for minutes, and classes run in alphabetical order. In their own package they would
- * start last, and the other forks and modules would wait for them.
- */
-class AccidentsIT extends AccidentScenarios {}
