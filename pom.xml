@@ -503,7 +503,8 @@
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
             </systemPropertyVariables>
             <environmentVariables>
-              <KAFKA_OPTS>${tests.server.options}</KAFKA_OPTS>
+              <!-- The assertions check the thread rules. ProcessLogs fails a test if one of them fails. -->
+              <KAFKA_OPTS>${tests.server.options} -ea:io.barnabas...</KAFKA_OPTS>
             </environmentVariables>
           </configuration>
           <executions>

@@ -38,6 +38,7 @@ final class GroupCluster implements AutoCloseable {
     /** Starts ZooKeeper, but no broker. */
     GroupCluster(Path work, String... settings) {
         List<String> all = new ArrayList<>(List.of(
+                BrokerCluster.FOUR_NETWORK_THREADS,
                 "zookeeper.session.timeout.ms=4000",
                 "offsets.topic.num.partitions=1",
                 "transaction.state.log.num.partitions=1"));

@@ -14,6 +14,12 @@ import java.util.stream.IntStream;
  * with the same server.properties and log directories.
  */
 public final class BrokerCluster implements AutoCloseable {
+    /**
+     * The setting for tests with faults, in which requests should race as on a large machine. A broker uses at most half of its
+     * processors for the network, so with this setting ours are also told that they have eight.
+     */
+    public static final String FOUR_NETWORK_THREADS = "num.network.threads=4";
+
     private static final int TAIL = 60;
 
     /** Defaults for a small, fast cluster with replication factor 3. The settings of a test override them. */

@@ -28,6 +28,7 @@ public final class ClusterBroker {
     private final int port = Ports.free();
     private final Path properties;
     private final ZooKeeperEnsemble zooKeeper;
+    private final String javaOptions;
     private final List<RunningProcess> runs = new ArrayList<>();
     /** The runs that are Barnabas processes. */
     private final List<RunningProcess> ours = new ArrayList<>();
@@ -41,6 +42,8 @@ public final class ClusterBroker {
         this.id = id;
         this.place = place;
         this.zooKeeper = zooKeeper;
+        this.javaOptions = System.getenv().getOrDefault("KAFKA_OPTS", "")
+                + (settings.contains(BrokerCluster.FOUR_NETWORK_THREADS) ? " -XX:ActiveProcessorCount=8" : "");
         List<String> lines = new ArrayList<>(List.of(
                 "broker.id=" + id,
                 "listeners=PLAINTEXT://" + place.address(port),
@@ -132,6 +135,8 @@ public final class ClusterBroker {
                 Map.of(
                         "LOG_DIR",
                         work.resolve("logs-" + id).toString(),
+                        "KAFKA_OPTS",
+                        javaOptions,
                         "KAFKA_LOG4J_OPTS",
                         "-Dlog4j.configuration=file:" + log4j),
                 "kafka-server-start.sh",

@@ -5,6 +5,7 @@ import static io.barnabas.tests.integration.Installation.write;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -26,7 +27,9 @@ public final class LocalCluster implements AutoCloseable {
     /** @param brokerEnvironment variables of the broker's process, added to the inherited ones */
     public LocalCluster(Path work, Map<String, String> brokerEnvironment) {
         this.work = work;
-        this.brokerEnvironment = brokerEnvironment;
+        this.brokerEnvironment = new HashMap<>(brokerEnvironment);
+        // A test's own options replace those of the pom.
+        this.brokerEnvironment.computeIfPresent("KAFKA_OPTS", (name, options) -> options + " -ea:io.barnabas...");
     }
 
     public static LocalCluster started(Path work, String... overrides) {

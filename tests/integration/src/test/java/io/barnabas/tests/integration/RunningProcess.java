@@ -30,6 +30,8 @@ public final class RunningProcess implements AutoCloseable {
             Pattern.compile("KAFKA_(?!OPTS$).*|JMX_PORT|CLASSPATH|LOG_DIR|EXTRA_ARGS"
                     + "|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|BARNABAS_(NO_CDS|NO_INSTALL|PRINT_COMMAND)");
 
+    private static final Pattern PRODUCT_FRAME = Pattern.compile("\tat io\\.barnabas\\.(?!tests\\.)");
+
     /**
      * A build that a script starts with {@code &} ignores SIGINT, and one under nohup ignores SIGHUP. Neither Java nor bash can undo
      * that for a child. GNU's env can.
@@ -92,10 +94,16 @@ public final class RunningProcess implements AutoCloseable {
     private Thread read(InputStream stream, List<String> lines) {
         Thread reader = new Thread(() -> {
             try (BufferedReader text = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+                String previous = "";
                 for (String line = text.readLine(); line != null; line = text.readLine()) {
                     synchronized (lines) {
                         lines.add(line);
                     }
+                    if (previous.contains("java.lang.AssertionError")
+                            && PRODUCT_FRAME.matcher(line).lookingAt()) {
+                        ProcessLogs.addFailedAssertion(this, previous);
+                    }
+                    previous = line;
                 }
             } catch (IOException e) {
                 // The stream is closed when the process ends. Keep the lines that were read.
@@ -201,6 +209,10 @@ public final class RunningProcess implements AutoCloseable {
     /** The listener runs on another thread. */
     void setExitListener(Runnable listener) {
         var unused = process.onExit().thenRun(listener);
+    }
+
+    String name() {
+        return name;
     }
 
     public long pid() {

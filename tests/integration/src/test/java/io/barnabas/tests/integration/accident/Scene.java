@@ -59,6 +59,7 @@ final class Scene implements AutoCloseable {
                 work,
                 zooKeeper,
                 Collections.nCopies(4, place),
+                BrokerCluster.FOUR_NETWORK_THREADS,
                 "zookeeper.session.timeout.ms=" + SESSION.toMillis(),
                 "replica.lag.time.max.ms=8000",
                 "barnabas.election.candidate.wait.ms=5000",

@@ -49,6 +49,7 @@ class ExactlyOnceIT {
             "controller.socket.timeout.ms=3000");
 
     private static final String[] SETTINGS = {
+        BrokerCluster.FOUR_NETWORK_THREADS,
         // Compact the coordinators' logs continuously, so that a new coordinator loads a compacted log.
         "offsets.topic.segment.bytes=4096",
         "transaction.state.log.segment.bytes=4096",

@@ -56,7 +56,13 @@ public class FailoverDrillIT {
         zooKeeper = ZooKeeperEnsemble.started(work, 1);
         // The final leaders must not depend on the timing of the controller's imbalance check.
         cluster = logs.of(new BrokerCluster(
-                        work, zooKeeper, 3, "min.insync.replicas=1", "auto.leader.rebalance.enable=false", SESSION))
+                        work,
+                        zooKeeper,
+                        3,
+                        BrokerCluster.FOUR_NETWORK_THREADS,
+                        "min.insync.replicas=1",
+                        "auto.leader.rebalance.enable=false",
+                        SESSION))
                 .start(Product.BARNABAS);
         admin = new ClusterAdmin(cluster);
     }

@@ -92,6 +92,7 @@ class DiskFullIT {
                         work,
                         zooKeeper,
                         2,
+                        BrokerCluster.FOUR_NETWORK_THREADS,
                         "min.insync.replicas=1",
                         "offsets.topic.replication.factor=1",
                         "replica.lag.time.max.ms=2000");

@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration.storage;
 
+import static io.barnabas.tests.integration.BrokerCluster.FOUR_NETWORK_THREADS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,19 +24,23 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests brokers whose volume hangs. Each has one network thread, so the first write blocks all its connections. */
+/**
+ * Tests brokers whose volume hangs. With one network thread, the first write blocks all connections of a broker. With four, the others
+ * go on, and meet the partition that it holds.
+ */
 @Tag("thorough")
 class HangingDiskIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String HANGS = " hangs: its disk has made no progress";
     private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     private static final int RECORDS = 200;
+    private static final String ONE_NETWORK_THREAD = "num.network.threads=1";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
@@ -46,14 +51,14 @@ class HangingDiskIT {
     private BrokerCluster cluster;
     private ClusterAdmin admin;
 
-    private void prepare(int brokers) throws IOException {
+    private void prepare(int brokers, String threads) throws IOException {
         disk = closing(FreezableDisk.mounted(work.resolve("volume")));
         zooKeeper = closing(ZooKeeperEnsemble.started(work, 1));
         cluster = closing(new BrokerCluster(
                 work,
                 zooKeeper,
                 brokers,
-                "num.network.threads=1",
+                threads,
                 "min.insync.replicas=1",
                 "unclean.leader.election.enable=true",
                 "auto.leader.rebalance.enable=false",
@@ -109,10 +114,10 @@ class HangingDiskIT {
 
     /** With our controller, the broker with the hanging disk is the controller too. */
     @ParameterizedTest
-    @EnumSource(Product.class)
-    void shouldMoveOnlyTheLeadersOfTheHangingDirectoryAndResume(Product controller) throws Exception {
+    @CsvSource({"APACHE," + ONE_NETWORK_THREAD, "BARNABAS," + ONE_NETWORK_THREAD, "BARNABAS," + FOUR_NETWORK_THREADS})
+    void shouldMoveOnlyTheLeadersOfTheHangingDirectoryAndResume(Product controller, String threads) throws Exception {
         // Given
-        prepare(2);
+        prepare(2, threads);
         if (controller == Product.APACHE) {
             cluster.broker(2).start(controller);
         }
@@ -163,10 +168,11 @@ class HangingDiskIT {
         }
     }
 
-    @Test
-    void shouldSurviveAStallOfTheOnlyDirectoryOfAllBrokers() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {ONE_NETWORK_THREAD, FOUR_NETWORK_THREADS})
+    void shouldSurviveAStallOfTheOnlyDirectoryOfAllBrokers(String threads) throws Exception {
         // Given
-        prepare(3);
+        prepare(3, threads);
         cluster.brokers().forEach(each -> each.launch(Product.BARNABAS, "log.dirs=" + disk.resolve("" + each.id())));
         cluster.brokers().forEach(ClusterBroker::awaitStarted);
         NumberedWriter writer = create("orders", disk.resolve("1"), 1, 2, 3);
@@ -185,10 +191,11 @@ class HangingDiskIT {
         assertEquals(3, admin.leader("orders", 0));
     }
 
-    @Test
-    void shouldStopWithoutTheHangingDirectory() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {ONE_NETWORK_THREAD, FOUR_NETWORK_THREADS})
+    void shouldStopWithoutTheHangingDirectory(String threads) throws Exception {
         // Given
-        prepare(1);
+        prepare(1, threads);
         ClusterBroker broker = startWithTwoDirectories();
         NumberedWriter hanging = create("hanging", disk.resolve("1"), 1);
         create("healthy", broker.dataDir(), 1);
