@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The balancer's persistent state, from which the next balancer continues or cleans up. Moves and throttles are stored before they are
  * started or set.
  *
- * @param moves those that may be running
+ * @param moves the moves that may be running
  * @param throttleRates the values of the rates that the balancer may have set, by broker
  * @param throttledReplicas the entries that it may have added to the settings of topics
  */

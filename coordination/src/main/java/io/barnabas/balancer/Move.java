@@ -11,7 +11,7 @@ import java.util.SortedMap;
  * @param to the replicas after it
  * @param copies the log directory on each broker that gets a copy: as a new replica, or from another of its directories
  * @param replicaBytes the size of one replica
- * @param writeRate of the partition, bytes per second
+ * @param writeRate the partition's write rate, in bytes per second
  * @param reason a clause for the operator
  */
 public record Move(

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param offlinePartitions partitions without a live leader
  * @param notPreferredLeaders partitions that their preferred replica does not lead
  * @param deletions topics and replicas that are queued for deletion
- * @param blockedDeletions those of them that wait for a broker
+ * @param blockedDeletions the deletions among them that wait for a broker
  */
 public record ClusterCounts(
         int brokers,

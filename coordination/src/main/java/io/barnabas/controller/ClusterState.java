@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * @param topicsToDelete topics marked for deletion
  * @param runningBrokers the brokers that have been registered for so long that an earlier controller has informed them. A
  *     wrong guess changes only the order in which a broker learns the state
- * @param starts of all brokers, live or not
+ * @param starts the starts of all brokers, live or not
  * @param eligible the eligible replicas that were written with the states in the image
  * @param lastOwnEpoch the epoch of the last controller that was not one of Apache's brokers
  * @param complete whether every topic could be read; if not, brokers must not treat missing topics as deleted

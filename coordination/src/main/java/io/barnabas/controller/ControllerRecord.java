@@ -61,9 +61,9 @@ public sealed interface ControllerRecord {
     /**
      * A partition has another leader or ISR.
      *
-     * @param registration it still carries the partition epoch that it is based on
+     * @param registration the new state, which still carries the partition epoch that it is based on
      * @param unclean whether the leader was elected although other replicas may have more
-     * @param eligible added by {@link EligibleReplicaTracker}; null if the new state has none
+     * @param eligible the replicas that {@link EligibleReplicaTracker} has added; null if the new state has none
      */
     record PartitionChanged(
             TopicPartition partition,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * console and the doctor show it. It must follow the rules of {@link LastResortElections}.
  *
  * @param title starts with the partition's name
- * @param lines of one or two sentences each
+ * @param lines the advice, with one or two sentences in each line
  * @param offersUncleanElection whether the last line introduces the command for an unclean election
  */
 public record ElectionAdvice(String title, List<String> lines, boolean offersUncleanElection) {

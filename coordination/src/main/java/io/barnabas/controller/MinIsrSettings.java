@@ -16,7 +16,7 @@ public record MinIsrSettings(Map<ConfigEntity, Setting> znodes) {
      * The value of min.insync.replicas in one znode.
      *
      * @param value null if the znode does not set it
-     * @param version of the znode
+     * @param version the znode's version
      */
     public record Setting(@Nullable Integer value, int version) {}
 

@@ -94,7 +94,7 @@ public interface ClusterCoordination extends AutoCloseable {
      * Finds brokers that keep features from being enabled.
      *
      * @param assigned whether a broker counts that has replicas but is not registered. Then all topics may be read
-     * @return for each feature that has such a broker, a clause that names it and the reason
+     * @return a clause that names the broker and the reason, for each feature that has such a broker
      */
     CompletableFuture<Map<String, String>> featureObstacles(List<String> features, boolean assigned);
 

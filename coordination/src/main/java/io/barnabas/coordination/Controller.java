@@ -37,7 +37,7 @@ public interface Controller {
     /**
      * Elects leaders now (KIP-183, KIP-460).
      *
-     * @param partitions which; null means all
+     * @param partitions the partitions that get an election; null means all
      * @param unclean whether a replica out of sync may be elected when no other is left
      * @return the outcome by partition: null means elected, else why not. Fails with NOT_CONTROLLER while not active
      */

@@ -53,7 +53,7 @@ public interface EncryptionRules {
     /**
      * Identifies a master key without any secret.
      *
-     * @param ciphertext of a key that protects nothing. It tells a master key from another one of the same name
+     * @param ciphertext an encrypted key that protects nothing. It tells a master key from another one of the same name
      */
     record KeySample(String masterKey, String ciphertext) {}
 

@@ -22,10 +22,11 @@ public interface ErasureStore {
     /**
      * A snapshot of an erasure, its reports and its replicas.
      *
-     * @param reports by broker
-     * @param replicas of its partitions now, also those that are being added or removed. A deleted topic has none
-     * @param liveBrokers for each one that is registered, whether it is a Barnabas broker
-     * @param versions of the nodes that were read, by path
+     * @param reports the report of each broker, by broker id
+     * @param replicas the present replicas of its partitions, also those that are being added or removed. A deleted
+     *     topic has none
+     * @param liveBrokers whether each registered broker is a Barnabas broker
+     * @param versions the versions of the znodes that were read, by path
      */
     record Progress(
             Erasure erasure,

@@ -17,7 +17,7 @@ public interface RestartStore {
     /**
      * A roll with the facts of its last write.
      *
-     * @param storedMs by the clock of the broker that stored it
+     * @param storedMs the time of the write, by the clock of the broker that stored it
      */
     record StoredRoll(Roll roll, String user, long storedMs) {
         public static final StoredRoll NONE = new StoredRoll(Roll.NONE, "", 0);

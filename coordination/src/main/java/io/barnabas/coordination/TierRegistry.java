@@ -18,7 +18,7 @@ public interface TierRegistry {
      *
      * @param marker the id that identifies it under any URL
      * @param locations where brokers have found it, the latest last
-     * @param brokers those that have found and tested it since their last start
+     * @param brokers the brokers that have found and tested it since their last start
      * @param generation a number that brokers keep raising here and in the store; 0 until they have compared both
      */
     record Entry(String marker, List<String> locations, List<Integer> brokers, long generation) {}

@@ -18,7 +18,7 @@ public record BrokerStart(int minIsr, List<LogDir> logDirs, List<String> feature
      *
      * @param path absolute
      * @param mayHaveLost whether it may have lost records or whole logs
-     * @param brokerEpoch of the broker that shut it down cleanly; -1 if that is unknown
+     * @param brokerEpoch the epoch of the broker that shut it down cleanly; -1 if that is unknown
      * @param intact the partitions whose logs are as that broker has left them
      * @param found all partitions that have a log there; null if it is offline
      * @param run the id of this process's use of the directory; null if a kill cannot be told from a power cut there

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /**
  * A request to erase records, without its keys. Times are in milliseconds since 1970.
  *
- * @param principal who has asked for it
+ * @param principal the user who has asked for it
  * @param reference the operator's own, such as a ticket; or empty
  * @param keys their number
  * @param endedMs -1 while it is open
@@ -42,7 +42,7 @@ public record Erasure(
      * A topic as it was at the time of the request.
      *
      * @param id {@link Uuid#ZERO_UUID} if it has none
-     * @param endOffsets for each partition, the committed offset below which records are erased; or {@link #UNFIXED}
+     * @param endOffsets the committed offset of each partition below which records are erased; or {@link #UNFIXED}
      * @param wasTiered whether its tiered storage has been switched off. A receipt then needs a listing of the remote store
      */
     public record Topic(String name, Uuid id, List<Long> endOffsets, boolean wasTiered) {

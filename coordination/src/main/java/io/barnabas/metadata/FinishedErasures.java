@@ -11,7 +11,7 @@ import java.util.Set;
  * count.
  *
  * @param topicId {@link Uuid#ZERO_UUID} if the topic has none
- * @param count of all that have ever finished
+ * @param count the number of all erasures that have ever finished
  * @param last the newest ones, in the order in which they have finished
  */
 public record FinishedErasures(Uuid topicId, long count, List<Entry> last) {

@@ -11,10 +11,10 @@ import java.util.TreeSet;
  * @param id distinguishes this export from an earlier one that was undone
  * @param timeMs when it began, in milliseconds since 1970
  * @param original the data of the znode that the mark has replaced, in Base64
- * @param controllerEpoch of the last controller. A higher one shows that a broker has run since
+ * @param controllerEpoch the epoch of the last controller. A higher one shows that a broker has run since
  * @param controllers the ids of the KRaft controllers
  * @param lost the brokers that the operator has declared lost
- * @param digest of the znodes that were exported; empty until the directories of all controllers are written
+ * @param digest the digest of the znodes that were exported; empty until the directories of all controllers are written
  * @param toUndo the brokers whose directories KRaft may use, because they are not undone
  */
 public record KRaftExport(

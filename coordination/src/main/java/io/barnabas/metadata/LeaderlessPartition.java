@@ -24,7 +24,7 @@ public record LeaderlessPartition(
      * The facts about its election that only ZooKeeper has.
      *
      * @param eligible null if the partition has none, or if they belong to an older state
-     * @param ours those of its {@link #brokers} that are not Apache's
+     * @param ours the ones among its {@link #brokers} that are not Apache's
      */
     public record Stored(@Nullable EligibleReplicas eligible, Set<Integer> ours) {}
 

@@ -26,7 +26,7 @@ public final class Tiering {
     /**
      * Whether a topic's overrides turn tiered storage on.
      *
-     * @param overrides those of a request may have null values
+     * @param overrides the settings; those of a request may have null values
      */
     public static boolean isOn(Map<String, String> overrides) {
         return isTrue(overrides, TOPIC_SETTING);

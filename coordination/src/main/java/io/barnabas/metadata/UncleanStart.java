@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The mark of a broker that has started and may have lost records. The mark stays in the store until a controller has acted on it.
  *
- * @param name of its znode
- * @param brokerEpoch of the registration that it came with
+ * @param name the name of the mark's znode
+ * @param brokerEpoch the epoch of the registration that the mark came with
  * @param lastMinIsr min.insync.replicas in the server.properties of the previous process. A new machine may lack it
  * @param intact the replicas that it does not concern. The broker cannot list the others, because their disk may be gone
  * @param found the other replicas whose logs it has found; null stands for all: a log directory is offline and may have any, or they are

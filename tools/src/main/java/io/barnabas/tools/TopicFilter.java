@@ -12,7 +12,7 @@ public final class TopicFilter {
     private final Pattern pattern;
 
     /**
-     * @param topics as given; blanks and quotes around it do not count
+     * @param topics the text as the user gave it; blanks and quotes around it do not count
      */
     public TopicFilter(String topics) {
         String regex = topics.trim()

@@ -13,7 +13,7 @@ public final class ClientLogger {
     private final String prefix;
 
     /**
-     * @param prefix put before every line, such as {@code [Producer clientId=console-producer] }; may be empty
+     * @param prefix the text before every line, such as {@code [Producer clientId=console-producer] }; may be empty
      */
     public ClientLogger(String prefix) {
         this.prefix = prefix;

@@ -10,7 +10,7 @@ import io.barnabas.common.protocol.Errors;
  * @param nodeId the receiver of the request
  * @param body the answer; null when there is a failure, or none was expected
  * @param version the version that was used; -1 when nothing was sent
- * @param correlationId of the request; -1 when nothing was sent
+ * @param correlationId the id that the request was sent with; -1 when nothing was sent
  * @param failure null, or NETWORK_EXCEPTION (the connection was lost), REQUEST_TIMED_OUT, UNSUPPORTED_VERSION
  */
 public record ClientResponse(int nodeId, ApiMessage body, short version, int correlationId, ApiException failure) {

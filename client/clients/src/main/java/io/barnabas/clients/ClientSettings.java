@@ -8,8 +8,8 @@ import io.barnabas.common.security.ClientSecurity;
  *
  * @param clientId the name brokers see
  * @param requestTimeoutMs how long an answer may take
- * @param reconnectBackoff between attempts to connect to one node
- * @param retryBackoff between attempts at one request or metadata update
+ * @param reconnectBackoff the pause between attempts to connect to one node
+ * @param retryBackoff the pause between attempts at one request or metadata update
  * @param connectTimeoutMs how long connecting and asking for API versions may take
  * @param bootstrapTimeoutMs see {@link ClientConfigs#BOOTSTRAP_TIMEOUT_MS}
  * @param maxInFlight requests without an answer per connection

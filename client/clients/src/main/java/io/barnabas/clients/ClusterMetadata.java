@@ -17,7 +17,7 @@ import java.util.Map;
  * @param clusterId null if the broker is too old to send it
  * @param controllerId broker id, -1 for none
  * @param nodes the brokers alive, by id
- * @param topics those asked about, by name
+ * @param topics the topics that were asked for, by name
  */
 public record ClusterMetadata(
         String clusterId, int controllerId, Map<Integer, Node> nodes, Map<String, TopicMetadata> topics) {

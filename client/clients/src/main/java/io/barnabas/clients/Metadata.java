@@ -48,7 +48,7 @@ public final class Metadata {
 
     /**
      * @param maxAgeMs when to ask again though nothing seems to have changed
-     * @param retryBackoff between two attempts
+     * @param retryBackoff the pause between two attempts
      * @param createTopics whether asking for a topic may create it
      */
     public Metadata(long maxAgeMs, Backoff retryBackoff, boolean createTopics, ClientLogger log) {

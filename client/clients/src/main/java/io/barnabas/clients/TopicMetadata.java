@@ -11,7 +11,7 @@ import java.util.List;
  * @param name its name; null when it was requested by an unknown id
  * @param id its id; ZERO_UUID if the broker is too old to send it
  * @param internal whether it belongs to the brokers
- * @param partitions in the order of their numbers
+ * @param partitions the partitions in the order of their numbers
  * @param authorizedOperations a bit per operation, or the smallest int if they were not requested
  */
 public record TopicMetadata(

@@ -12,7 +12,7 @@ public final class GuardedScheduler extends ScheduledThreadPoolExecutor {
     /**
      * Creates a scheduler with this many threads.
      *
-     * @param name of its threads, which start on demand
+     * @param name the name of its threads, which start on demand
      */
     public GuardedScheduler(String name, int threads) {
         super(threads, SharedThread.named(name));

@@ -20,7 +20,10 @@ public final class BoundedCache<K, V> {
         this(maxSize, 0, value -> 0);
     }
 
-    /** @param maxWeight of all values together, in the unit of the weigher. The newest value stays even if it is heavier */
+    /**
+     * @param maxWeight the limit for all values together, in the unit of the weigher. The newest value stays even if it
+     *     is heavier
+     */
     public BoundedCache(int maxSize, long maxWeight, ToLongFunction<V> weigher) {
         this.maxSize = maxSize;
         this.maxWeight = maxWeight;

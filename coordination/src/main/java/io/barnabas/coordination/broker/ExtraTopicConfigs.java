@@ -41,7 +41,7 @@ final class ExtraTopicConfigs {
     /**
      * The stored extra settings of a topic.
      *
-     * @param node it may be that of an earlier topic with the same name
+     * @param node the znode, which may be that of an earlier topic with the same name
      * @param configs the settings of the present topic
      */
     record Stored(@Nullable Node node, Map<String, String> configs) {

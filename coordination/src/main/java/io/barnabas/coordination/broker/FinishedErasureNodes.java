@@ -30,7 +30,7 @@ final class FinishedErasureNodes {
     /**
      * The finished erasures as they were last read.
      *
-     * @param mzxid of the folder, before its children were read
+     * @param mzxid the folder's mzxid before its children were read
      */
     private record Snapshot(long mzxid, Map<String, FinishedErasures> byTopic) {}
 

@@ -59,7 +59,7 @@ final class StoreEncryptionRules implements EncryptionRules {
     /**
      * Whether these settings turn encryption on, or leave it on by default.
      *
-     * @param configs those of a request may have null values
+     * @param configs the settings; those of a request may have null values
      */
     static boolean isOn(Map<String, String> configs, boolean byDefault) {
         String value = configs.get(SETTING);

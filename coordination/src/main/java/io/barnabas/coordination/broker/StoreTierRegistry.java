@@ -99,7 +99,7 @@ public final class StoreTierRegistry implements TierRegistry {
     /**
      * The registered brokers.
      *
-     * @param ours for each, whether it has the built-in store
+     * @param ours whether each Barnabas broker has the built-in store
      */
     private record Offers(Map<Integer, Boolean> ours, List<Integer> apache) {}
 

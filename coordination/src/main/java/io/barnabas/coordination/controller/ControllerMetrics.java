@@ -93,7 +93,7 @@ final class ControllerMetrics {
     /**
      * Records an event's time in the queue, and starts to time it unless it is a follow-up.
      *
-     * @param queuedNs from {@link #onQueued}
+     * @param queuedNs the result of {@link #onQueued}
      */
     void onBegin(ControllerEvent event, long queuedNs) {
         waiting.decrementAndGet();

@@ -34,7 +34,7 @@ public final class ChangeFollower {
     /**
      * The state to follow.
      *
-     * @param name for the log and the metric
+     * @param name the state's name in the log and the metric
      * @param paths znodes that are created before a load if they are missing, parents first
      * @param load reads and applies the whole state
      */

@@ -34,7 +34,7 @@ public final class CleanStopZNode {
     /**
      * Decodes a broker's clean stop.
      *
-     * @param latestEpoch of the broker's latest registration
+     * @param latestEpoch the epoch of the broker's latest registration
      * @throws IllegalArgumentException if the data is invalid
      */
     public static CleanStop decode(int brokerId, long latestEpoch, byte @Nullable [] data) {

@@ -56,7 +56,7 @@ public final class FailureDetectionZNode {
      * One mark.
      *
      * @param brokerId the broker that the mark is about
-     * @param epoch that broker's epoch
+     * @param epoch the epoch of that broker
      * @param reporter the broker that made the mark; for all types but REFUSED the same broker
      * @param reporterEpoch the reporter's epoch
      */

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  *
  * @param controller the controller's id, if there is one
  * @param migrating whether a KRaft controller has taken over the metadata (KIP-866)
- * @param partitions in order, without those of topics that are being deleted
+ * @param partitions the partitions in order, without those of topics that are being deleted
  * @param configs the stored settings of topics and brokers
  * @param tierStore the built-in store of tiered storage, if the cluster has one
  */

@@ -314,7 +314,7 @@ public final class ClusterZnodes implements AutoCloseable {
      * Writes the znodes of a cluster. Until the last transaction, {@code /cluster/id} has a mark instead of the id, with which no broker
      * starts. A repeated call begins anew. The version of the mark fences an earlier call that still runs.
      *
-     * @param znodes by path, with all parents and the cluster id
+     * @param znodes the znodes by path, with all parents and the cluster id
      * @throws CoordinationException if ZooKeeper is not empty, or a write fails
      */
     public void write(SortedMap<String, Znode> znodes) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The state of the ZooKeeper servers as seen from this host.
  *
  * @param responds whether a session is worth trying
- * @param patienceMs for how long a server that is just starting can look like this, in milliseconds
+ * @param patienceMs how long a server that is just starting can look like this
  * @param reason one clause about each server that does not serve
  * @param advice a sentence for the operator, or null if the usual advice applies
  * @param role see {@link ZooKeeperRoles.Server#role}

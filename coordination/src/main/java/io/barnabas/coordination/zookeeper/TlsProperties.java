@@ -33,7 +33,7 @@ final class TlsProperties {
     /**
      * Sets the client's properties. A key that is not among the settings keeps the value of its system property.
      *
-     * @param settings by their Kafka names
+     * @param settings the settings by their Kafka names
      */
     static void apply(Map<String, String> settings, ZKClientConfig client) {
         settings.forEach((key, value) -> {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A copy of a persistent znode.
  *
- * @param path without the chroot
+ * @param path the path without the chroot
  * @param acl empty stands for the ACL that a broker would give the znode
  * @param version how often its data was set
  */
@@ -15,7 +15,7 @@ public record Znode(String path, byte @Nullable [] data, List<Permission> acl, i
     /**
      * An entry of a znode's ACL.
      *
-     * @param bits as ZooKeeper defines them
+     * @param bits the permission bits as ZooKeeper defines them
      */
     public record Permission(String scheme, String id, int bits) {}
 

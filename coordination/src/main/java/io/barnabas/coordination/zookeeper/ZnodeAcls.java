@@ -34,7 +34,7 @@ final class ZnodeAcls implements ACLProvider {
     /**
      * Returns the ACL for a new znode.
      *
-     * @param absolutePath with the chroot
+     * @param absolutePath the path with the chroot
      */
     @Override
     public List<ACL> getAclForPath(String absolutePath) {

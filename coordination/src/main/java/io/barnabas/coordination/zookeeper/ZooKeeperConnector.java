@@ -188,7 +188,7 @@ public final class ZooKeeperConnector {
     /**
      * Returns the error for a connection that was not made in time.
      *
-     * @param reason with its advice
+     * @param reason the reason together with its advice
      */
     private CoordinationException unreachable(String reason) {
         return new CoordinationException("No connection to ZooKeeper at " + config.connect() + " within "

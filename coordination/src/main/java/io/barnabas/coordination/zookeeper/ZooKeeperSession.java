@@ -148,7 +148,7 @@ final class ZooKeeperSession implements AutoCloseable {
     /**
      * Creates a session that is not started yet.
      *
-     * @param servers without a chroot
+     * @param servers the connect string without a chroot
      * @param login whether the client logs in
      */
     ZooKeeperSession(

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param data the records, null when there is nothing between the offset and the limit of isolation, or when the logs
  *     diverge
  * @param divergingEpoch where the fetcher's log leaves this one (KIP-595), else null
- * @param highWatermark as of the read
- * @param lastStableOffset as of the read
- * @param logStartOffset as of the read
+ * @param highWatermark the high watermark at the time of the read
+ * @param lastStableOffset the last stable offset at the time of the read
+ * @param logStartOffset the log start offset at the time of the read
  */
 public record LogReadInfo(
         @Nullable FetchDataInfo data,

@@ -230,7 +230,7 @@ public final class Partition {
     /**
      * As {@link #appendAsLeader(MemoryRecords, short)}, for records that need not be a producer's.
      *
-     * @param context who wrote them
+     * @param context the origin of the records
      */
     public LogAppendInfo appendAsLeader(MemoryRecords records, short requiredAcks, AppendContext context) {
         LeaderAppend append = new LeaderAppend(records, context, requiredAcks == ACKS_ALL);

@@ -101,7 +101,7 @@ final class BrokerCoordination {
     /**
      * Waits for something that the broker needs before it starts.
      *
-     * @param what for the message if it fails
+     * @param what its name in the message of a failure
      * @throws StartupException if it cannot be read in time
      */
     static <T> T await(String what, CompletableFuture<T> read, long limitMs) {

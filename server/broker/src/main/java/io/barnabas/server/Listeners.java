@@ -37,7 +37,7 @@ final class Listeners {
     /**
      * Returns the endpoints that the socket server binds.
      *
-     * @param protections by the names of the listeners
+     * @param protections the security of each listener, by its name
      */
     static List<ListenerEndpoint> endpoints(KafkaConfig config, Map<String, ListenerSecurity> protections) {
         return config.listeners().listeners().stream()

@@ -22,8 +22,8 @@ final class BrokerSite implements Site {
     private final Map<String, Site> changes;
 
     /**
-     * @param pages for GET and HEAD. They change nothing
-     * @param changes for POST only
+     * @param pages the sites for GET and HEAD. They change nothing
+     * @param changes the sites for POST only
      */
     BrokerSite(HostNames names, Map<String, Site> pages, Map<String, Site> changes) {
         this.names = names;

@@ -3,7 +3,8 @@ package io.barnabas.http;
 /**
  * The limits on the resources that the clients of a server can use.
  *
- * @param connections beyond them, the address with the most idle connections loses its oldest one
+ * @param connections the number of connections. Beyond it, the address with the most idle connections loses its oldest
+ *     one
  * @param contentBytes the largest content of a request
  * @param uploadBytes the content of all requests that have not arrived completely. Beyond it, the address with the most
  *     uploads loses its oldest one, so that slow clients cannot fill the memory.

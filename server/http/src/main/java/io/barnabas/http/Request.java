@@ -10,8 +10,8 @@ import javax.net.ssl.SSLSession;
  * An HTTP request with its whole content.
  *
  * @param uri the path and the query as they were sent
- * @param path decoded, without the query
- * @param parameters of the query, or of the form that a POST sends, decoded
+ * @param path the decoded path, without the query
+ * @param parameters the decoded parameters of the query, or of the form that a POST sends
  * @param headers returns the first value of a header by its name, or null
  * @param clientAddress the other end of the connection
  * @param clientPort tells the connections of one address apart

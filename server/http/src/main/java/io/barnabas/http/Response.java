@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * An HTTP response, whose body is written in parts.
  *
- * @param headers in addition to those that every response has
+ * @param headers the headers in addition to those that every response has
  */
 public record Response(int status, String contentType, Map<String, String> headers, Body body) {
     /** The same response with more headers. They replace those of the same name. */

@@ -40,7 +40,7 @@ final class ResponseWriter {
     /**
      * Creates the writer for the response to this request.
      *
-     * @param onResponded is told whether the connection can be used for another request
+     * @param onResponded told whether the connection can be used for another request
      */
     ResponseWriter(
             ChannelHandlerContext context,

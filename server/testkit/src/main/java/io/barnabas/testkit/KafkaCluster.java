@@ -83,7 +83,7 @@ public final class KafkaCluster implements AutoCloseable {
     /**
      * Stops a broker in order: the others take over its partitions. Returns when they have done so.
      *
-     * @param id from 0
+     * @param id the broker's id, from 0
      */
     public void stopBroker(int id) {
         runtime.stopBroker(id);

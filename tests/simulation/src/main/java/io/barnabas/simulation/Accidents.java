@@ -55,7 +55,7 @@ final class Accidents {
     private final Kind kind;
     private final Backup empty;
 
-    /** @param number of the seed within its band */
+    /** @param number the seed's number within its band */
     Accidents(SimulatedCluster cluster, SimAdmin admin, int number) {
         this.cluster = cluster;
         this.admin = admin;

@@ -19,7 +19,7 @@ final class Cleaners {
     private final Hooks hooks;
     private final int paceMs;
 
-    /** @param paceMs mean pause between two cleanings anywhere, milliseconds */
+    /** @param paceMs the mean pause between two cleanings anywhere */
     Cleaners(SimulatedCluster cluster, Hooks hooks, int paceMs) {
         this.cluster = cluster;
         this.queue = cluster.queue();

@@ -35,7 +35,7 @@ final class Faults {
     /**
      * @param admin asks the controller on behalf of brokers that stop
      * @param clientNodes where clients run
-     * @param paceMs mean pause between two faults, milliseconds
+     * @param paceMs the mean pause between two faults
      * @param powerFails whether machines may lose what they have not flushed
      * @param copies null if no transactional request is repeated
      */

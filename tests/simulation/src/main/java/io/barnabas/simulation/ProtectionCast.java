@@ -83,7 +83,7 @@ final class ProtectionCast {
         }
     }
 
-    /** @param topics in which keys may be erased */
+    /** @param topics the topics in which keys may be erased */
     void start(Faults newFaults, List<String> topics) {
         faults = newFaults;
         erasable = topics;

@@ -8,7 +8,7 @@ import io.barnabas.simulation.invariant.InvariantViolation;
 public final class SimulationFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** @param arguments those of scripts/simulate that repeat the run */
+    /** @param arguments the arguments of scripts/simulate that repeat the run */
     SimulationFailure(long seed, String arguments, SimulatedCluster cluster, RuntimeException cause) {
         super(
                 "seed " + seed + ": " + cause.getMessage() + "\n\nThe last of what happened:\n"

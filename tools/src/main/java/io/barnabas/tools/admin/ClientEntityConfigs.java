@@ -39,7 +39,7 @@ final class ClientEntityConfigs {
     private final List<String> types;
     private final List<String> names;
 
-    /** @param names of the types in their order, the empty one for a default */
+    /** @param names one entity name for each type, in their order; the empty one for a default */
     ClientEntityConfigs(Admin admin, List<String> types, List<String> names) {
         this.admin = admin;
         this.quotas = new QuotaDescriber(admin);

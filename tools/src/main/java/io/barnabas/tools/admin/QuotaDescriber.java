@@ -49,7 +49,8 @@ final class QuotaDescriber {
     /**
      * Prints one line for each entity with quotas.
      *
-     * @param names of the types in their order, the empty one for a default; types without a name match all
+     * @param names one entity name for each type, in their order; the empty one for a default. Types without a name
+     *     match all
      */
     void describe(List<String> types, List<String> names, PrintStream out)
             throws ExecutionException, InterruptedException {

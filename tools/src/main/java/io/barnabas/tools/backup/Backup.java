@@ -19,7 +19,7 @@ import java.util.TreeMap;
 /**
  * The saved znodes of a cluster.
  *
- * @param znodes by path
+ * @param znodes the znodes by path
  */
 record Backup(Header header, SortedMap<String, Znode> znodes) {
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The defaults by which brokers delete records.
  *
- * @param byBroker by broker id, and by the name of the topic's setting
+ * @param byBroker the defaults by broker id, and by the name of the topic's setting
  */
 record BrokerDefaults(Map<Integer, Map<String, String>> byBroker) {
 

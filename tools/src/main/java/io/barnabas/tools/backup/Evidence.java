@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * The validated input of a restore or a rebuild: the backup, and the inventories of the brokers' disks.
  *
  * @param savedTopics the topics of the backup, by name
- * @param inventories by broker id; not empty
+ * @param inventories the inventories by broker id; not empty
  * @param lost the brokers that have no inventory
  */
 record Evidence(

@@ -82,7 +82,7 @@ record Inventory(Broker broker, List<Log> logs) {
      * @param writtenMs their last change, or else the creation of the log
      * @param oldestMs the time of the first one on the disk; the largest long if there is none
      * @param remoteRecords the number of offsets below the first segment
-     * @param segments those that are not empty, in order
+     * @param segments the segments that are not empty, in order
      */
     record Content(
             long writtenMs,

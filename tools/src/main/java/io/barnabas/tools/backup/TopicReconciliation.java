@@ -86,8 +86,8 @@ final class TopicReconciliation {
     /**
      * The brokers of a partition.
      *
-     * @param candidates those whose logs the election compares
-     * @param isr those that a controller may elect without a comparison, as Apache's does
+     * @param candidates the replicas whose logs the election compares
+     * @param isr the replicas that a controller may elect without a comparison, as Apache's does
      */
     private record Placement(List<Integer> replicas, List<Integer> candidates, List<Integer> isr) {}
 

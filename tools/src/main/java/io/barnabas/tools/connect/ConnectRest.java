@@ -42,7 +42,7 @@ final class ConnectRest {
         }
     }
 
-    /** @param address such as {@code http://127.0.0.1:8083} */
+    /** @param address a URL such as {@code http://127.0.0.1:8083} */
     ConnectRest(URI address) {
         this.address = address;
     }

@@ -46,8 +46,8 @@ public final class DefaultMessageFormatter implements MessageFormatter {
     }
 
     /**
-     * @param usualDecoder for keys and values without a deserializer in the settings, but never for nulls. Null to print them as
-     *     they are.
+     * @param usualDecoder the decoder for keys and values without a deserializer in the settings, but never for nulls.
+     *     Null to print them as they are.
      */
     DefaultMessageFormatter(Map<String, String> settings, Decoder usualDecoder) {
         this.settings = settings;

@@ -32,7 +32,7 @@ final class MisspeltTopic {
      * Passes on one line of advice if the topic looks misspelt. Never fails, and blocks for two seconds at most. Call it before the
      * client uses the topic.
      *
-     * @param settings of the client
+     * @param settings the client's settings
      */
     static void report(String topic, Map<String, String> settings, Consumer<String> advice) {
         Thread check = new Thread(

@@ -10,8 +10,8 @@ import java.util.Map;
 /**
  * A listener in the settings of a broker.
  *
- * @param name in upper case
- * @param protocol in upper case
+ * @param name the listener's name in upper case
+ * @param protocol the security protocol in upper case
  * @param host empty for all addresses
  * @param isController whether it belongs to a KRaft controller
  */

@@ -32,7 +32,7 @@ final class Examination {
     private MetadataResponseData metadata;
 
     /**
-     * @param settings of the client, from {@code --command-config}
+     * @param settings the client's settings, from {@code --command-config}
      * @throws io.barnabas.common.config.ConfigException if its security settings cannot be used
      */
     Examination(List<Server> servers, Map<String, String> settings, int timeoutMs) {

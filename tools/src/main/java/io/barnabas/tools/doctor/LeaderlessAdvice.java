@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * Asks ZooKeeper and the replicas why the first partitions without a leader have none.
  *
  * @param topic null for all topics
- * @param zooKeeper as in zookeeper.connect; null if it is not known
+ * @param zooKeeper the connect string as in zookeeper.connect; null if it is not known
  * @param commandConfig the file with the client's settings, or null
  */
 record LeaderlessAdvice(String topic, String zooKeeper, String commandConfig) {

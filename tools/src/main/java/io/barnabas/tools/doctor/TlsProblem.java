@@ -28,7 +28,7 @@ record TlsProblem(String text, String advice) {
             Set.of("ssl.keystore.location", "ssl.keystore.certificate.chain");
     private static final Set<String> TRUST = Set.of("ssl.truststore.location", "ssl.truststore.certificates");
 
-    /** @param failure of the client's own attempt */
+    /** @param failure the failure of the client's own attempt */
     static TlsProblem of(Examination examination, Server server, IOException failure) {
         InetSocketAddress address;
         try {

@@ -150,8 +150,8 @@ final class ToleranceStep implements Step {
     /**
      * The failures that the weakest partitions of a topic tolerate. A negative number means that too many have failed already.
      *
-     * @param reads with one in-sync replica left
-     * @param writes with enough in-sync replicas left for acks=all; null if that minimum is unknown
+     * @param reads the failures that leave one in-sync replica
+     * @param writes the failures that leave enough in-sync replicas for acks=all; null if that minimum is unknown
      */
     private record Tolerance(int reads, Integer writes) {
         static final Comparator<Tolerance> WEAKEST_FIRST = Comparator.comparingInt(Tolerance::reads)

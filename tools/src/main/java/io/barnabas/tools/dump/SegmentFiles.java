@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /**
  * A file of a segment and the other files of the same segment. All have the segment's first offset in their names.
  *
- * @param path as the user gave it
+ * @param path the path as the user gave it
  */
 record SegmentFiles(Path path) {
     /** The name as the user gave it. */

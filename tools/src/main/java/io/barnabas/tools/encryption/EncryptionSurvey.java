@@ -25,8 +25,8 @@ import java.util.concurrent.ExecutionException;
 /**
  * The answers of all brokers about their encryption, joined with the assignments of the partitions.
  *
- * @param brokers those that are registered or have a replica, by their ids
- * @param replicas those that are assigned or that a broker has, by partition and broker
+ * @param brokers the brokers that are registered or have a replica, by their ids
+ * @param replicas the replicas that are assigned or that a broker has, by partition and broker
  */
 record EncryptionSurvey(List<Broker> brokers, List<Replica> replicas) {
     private static final CallOptions POLL = new CallOptions(10_000);

@@ -91,8 +91,8 @@ final class RemainingWork {
     }
 
     /**
-     * @param wanted by topic, the setting that all brokers must have learned; null if it is unknown
-     * @param byDefault likewise for the default
+     * @param wanted returns the setting of a topic that all brokers must have learned; null if it is unknown
+     * @param byDefault the default that all brokers must have learned; null if it is unknown
      */
     static RemainingWork ofSettings(EncryptionSurvey survey, Function<String, Boolean> wanted, Boolean byDefault) {
         RemainingWork remaining = new RemainingWork();
@@ -135,8 +135,8 @@ final class RemainingWork {
     /**
      * The goal is that no broker needs an older master key.
      *
-     * @param newest by broker, its answer to RewrapKeys
-     * @param failures by broker, why it has none
+     * @param newest each broker's answer to RewrapKeys
+     * @param failures the reason for each broker that has not answered
      * @param added the master key that this command has created, or null
      */
     static RemainingWork ofOldKeys(

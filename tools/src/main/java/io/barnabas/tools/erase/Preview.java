@@ -37,7 +37,8 @@ final class Preview {
     /**
      * The result for one partition.
      *
-     * @param sum of the responses of the replica with the most records, but with the bytes that all replicas have read
+     * @param sum the sum of the responses of the replica with the most records, but with the bytes that all replicas
+     *     have read
      * @param holders the brokers that have any of the records
      * @param searched whether any replica has read all its records
      * @param problem why replicas could not be searched, or null

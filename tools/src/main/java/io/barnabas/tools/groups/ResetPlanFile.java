@@ -51,7 +51,7 @@ final class ResetPlanFile {
     /**
      * The offsets in a file, by group.
      *
-     * @param groups those of the command line; a file of three columns is for the one there
+     * @param groups the groups of the command line; a file of three columns is for the one there
      * @throws GroupCommandException when the file cannot be read or understood
      */
     static Map<String, Map<TopicPartition, Long>> read(String file, List<String> groups) {

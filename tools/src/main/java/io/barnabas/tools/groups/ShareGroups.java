@@ -52,7 +52,7 @@ final class ShareGroups {
         return states;
     }
 
-    /** @param stateNames with commas between them; empty for all groups, and null to omit the column */
+    /** @param stateNames the states, separated by commas; empty for all groups, and null to omit the column */
     void list(String stateNames) throws InterruptedException {
         if (stateNames == null) {
             all().keySet().forEach(out::println);

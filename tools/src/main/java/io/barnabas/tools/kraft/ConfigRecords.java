@@ -34,7 +34,7 @@ final class ConfigRecords {
     private int settings;
     private int quotas;
 
-    /** @param brokerFiles have the keys of the brokers' secrets */
+    /** @param brokerFiles the brokers' settings, which have the keys of their secrets */
     ConfigRecords(ExportPlan plan, List<KafkaConfig> brokerFiles, Set<Integer> lost) {
         this.plan = plan;
         this.brokerFiles = brokerFiles;

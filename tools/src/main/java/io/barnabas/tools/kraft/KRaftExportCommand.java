@@ -46,7 +46,7 @@ public final class KRaftExportCommand extends OfflineTool {
     private final FileSystem files;
     private final Function<ClusterZnodes, MetadataStore> storeOf;
 
-    /** @param files has the directories of brokers and controllers */
+    /** @param files the file system with the directories of brokers and controllers */
     KRaftExportCommand(
             PrintStream out, PrintStream err, FileSystem files, Function<ClusterZnodes, MetadataStore> storeOf) {
         super(out, err);

@@ -64,7 +64,7 @@ final class MetadataExport {
     /**
      * Prints the plan, and carries it out if that is wanted.
      *
-     * @param brokerFiles have the keys of the brokers' secrets
+     * @param brokerFiles the brokers' settings, which have the keys of their secrets
      * @throws TerseException if it is refused
      */
     void run(List<KafkaConfig> brokerFiles, boolean execute) throws IOException {

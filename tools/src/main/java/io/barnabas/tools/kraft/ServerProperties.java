@@ -55,7 +55,7 @@ final class ServerProperties {
     private final Map<String, String> file;
     private final KafkaConfig config;
 
-    /** @param file as it is written, without the values of config providers */
+    /** @param file the settings as they are written, without the values of config providers */
     ServerProperties(Map<String, String> file, KafkaConfig config) {
         this.file = new TreeMap<>(file);
         this.config = config;

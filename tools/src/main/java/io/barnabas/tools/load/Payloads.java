@@ -14,7 +14,7 @@ interface Payloads {
     /**
      * Returns the value of a record. It may return the same array again.
      *
-     * @param index of the record, from 0
+     * @param index the record's number, from 0
      */
     byte[] next(long index);
 

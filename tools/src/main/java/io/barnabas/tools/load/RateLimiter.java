@@ -23,7 +23,7 @@ final class RateLimiter {
     /**
      * Waits until the turn is due, or until {@link #stop}.
      *
-     * @param turn counted from 0
+     * @param turn the number of the turn, from 0
      */
     void await(long turn) throws InterruptedException {
         if (perSecond < 0 || Double.isNaN(perSecond) || turn == 0) {

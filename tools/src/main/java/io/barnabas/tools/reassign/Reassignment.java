@@ -49,8 +49,8 @@ final class Reassignment {
     /**
      * The throttles of a reassignment.
      *
-     * @param bytesPerSecond between brokers; below 0 for no limit
-     * @param folderBytesPerSecond between folders; below 0 for no limit
+     * @param bytesPerSecond the limit between brokers; below 0 for none
+     * @param folderBytesPerSecond the limit between folders; below 0 for none
      */
     record Limits(long bytesPerSecond, long folderBytesPerSecond) {
         boolean any() {

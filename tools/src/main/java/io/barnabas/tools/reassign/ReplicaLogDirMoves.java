@@ -96,7 +96,7 @@ final class ReplicaLogDirMoves {
     /**
      * Starts moves. If a broker does not have the replica yet, the request is retried for a while.
      *
-     * @param timeoutMs for how long
+     * @param timeoutMs how long the request is retried
      * @throws TerseException when some could not be started in that time
      * @throws ToolException when a broker refuses
      */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Offsets of a stored segment whose records the leader's log lacks, for example after the loss of a disk.
  *
- * @param to inclusive
+ * @param to the last offset, inclusive
  */
 record LostRange(RemoteSegment segment, long from, long to) {
     /** The part of a segment with one leader epoch. An epoch and an offset identify a record, whichever segment has it. */

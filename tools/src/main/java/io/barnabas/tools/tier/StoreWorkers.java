@@ -26,7 +26,7 @@ final class StoreWorkers implements AutoCloseable {
     /**
      * The result of reading a segment.
      *
-     * @param segment as its objects describe it; null if one of them is missing or damaged
+     * @param segment the segment as its objects describe it; null if one of them is missing or damaged
      */
     record Inspection(ObjectKey key, RemoteSegment segment, boolean isDamaged) {}
 

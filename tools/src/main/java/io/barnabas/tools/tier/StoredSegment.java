@@ -7,8 +7,8 @@ import io.barnabas.storage.tier.ObjectStore.Entry;
  * The objects of one segment in a listing of the store.
  *
  * @param logBytes -1 if the {@code .log} object is missing
- * @param bytes of all its objects, also of unfinished files
- * @param modifiedMs of the newest one, by the store's clock
+ * @param bytes the size of all its objects, also of unfinished files
+ * @param modifiedMs the modification time of the newest object, by the store's clock
  */
 record StoredSegment(long logBytes, boolean hasIndexes, long bytes, long modifiedMs) {
     static final StoredSegment NOTHING = new StoredSegment(-1, false, 0, 0);

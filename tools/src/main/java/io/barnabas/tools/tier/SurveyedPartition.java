@@ -36,7 +36,7 @@ record SurveyedPartition(
      *
      * @param start read after the metadata, so no expired segment looks lost
      * @param localStart read before the metadata, so no new segment does
-     * @param endOfEpoch as {@link TierCluster#endOfEpoch}
+     * @param endOfEpoch the same as {@link TierCluster#endOfEpoch}
      * @param tiering read after the listing, so no new segment looks like one of a topic that has left the tier
      */
     record Log(

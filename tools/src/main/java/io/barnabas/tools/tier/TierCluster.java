@@ -18,7 +18,7 @@ interface TierCluster {
      * The settings with which a topic deletes records.
      *
      * @param ms negative for no limit
-     * @param bytes of a partition; negative for no limit
+     * @param bytes the size limit of a partition; negative for none
      */
     record Retention(long ms, long bytes, boolean isCompacted) {
         boolean keepsAll() {

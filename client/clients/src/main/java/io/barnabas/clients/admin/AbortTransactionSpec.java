@@ -5,7 +5,7 @@ import io.barnabas.common.TopicPartition;
 /**
  * A transaction to abort in one partition without its coordinator (KIP-664). The values come from {@link ProducerState}.
  *
- * @param coordinatorEpoch of the coordinator that wrote the producer's last marker; 0 when there is none
+ * @param coordinatorEpoch the epoch of the coordinator that wrote the producer's last marker; 0 when there is none
  */
 public record AbortTransactionSpec(
         TopicPartition topicPartition, long producerId, short producerEpoch, int coordinatorEpoch) {

@@ -371,7 +371,7 @@ public final class Admin implements AutoCloseable {
      * Makes the controller elect leaders.
      *
      * @param chosen null for all partitions
-     * @return by partition: empty if the preferred replica leads now, otherwise the error
+     * @return the result of each partition: empty if the preferred replica leads now, otherwise the error
      */
     public CompletableFuture<Map<TopicPartition, Optional<ApiException>>> electLeaders(
             ElectionType type, Collection<TopicPartition> chosen, CallOptions options) {
@@ -528,7 +528,7 @@ public final class Admin implements AutoCloseable {
     /**
      * Extends the time until a delegation token expires, and returns the new expiry time in milliseconds since 1970.
      *
-     * @param periodMs from now on, in ms; -1 for the broker's default
+     * @param periodMs the time from now until it expires; -1 for the broker's default
      */
     public CompletableFuture<Long> renewDelegationToken(byte[] hmac, long periodMs, CallOptions options) {
         return delegationTokens.renew(hmac, periodMs, options.timeoutMs());
@@ -537,7 +537,7 @@ public final class Admin implements AutoCloseable {
     /**
      * Sets the time until a delegation token expires, and returns the new expiry time in milliseconds since 1970.
      *
-     * @param periodMs from now on, in ms; -1 deletes the token at once
+     * @param periodMs the time from now until it expires; -1 deletes the token at once
      */
     public CompletableFuture<Long> expireDelegationToken(byte[] hmac, long periodMs, CallOptions options) {
         return delegationTokens.expire(hmac, periodMs, options.timeoutMs());

@@ -16,7 +16,7 @@ final class AdminCall {
      *
      * @param body makes the request in a version
      * @param response makes an empty response
-     * @param versions in which it can be asked
+     * @param versions the versions in which the request can be sent
      */
     record RequestSpec(
             ApiKeys api, ClientRequest.Body body, Supplier<? extends ApiMessage> response, VersionRange versions) {

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The APIs and versions that a broker serves.
  *
- * @param versions in the broker's order
+ * @param versions the range of versions of each API, in the broker's order
  * @param features the features that it supports, and those that the cluster has finalized
  */
 public record BrokerApiVersions(List<ApiVersion> versions, FeatureMetadata features) {

@@ -7,7 +7,7 @@ public record ClientQuotaAlteration(ClientQuotaEntity entity, List<Op> ops) {
     /**
      * One change.
      *
-     * @param key for example {@code producer_byte_rate}
+     * @param key the name of the quota, such as {@code producer_byte_rate}
      * @param value null to remove the quota
      */
     public record Op(String key, Double value) {}

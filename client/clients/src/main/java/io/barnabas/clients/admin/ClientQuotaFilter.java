@@ -20,7 +20,7 @@ public record ClientQuotaFilter(List<Component> components, boolean strict) {
      * A condition for one type.
      *
      * @param entityType a constant of {@link ClientQuotaEntity}
-     * @param name for {@link Match#EXACT}, otherwise null
+     * @param name the entity's name with {@link Match#EXACT}, otherwise null
      */
     public record Component(String entityType, Match match, String name) {}
 }

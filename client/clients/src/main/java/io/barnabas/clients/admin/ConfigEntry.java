@@ -50,7 +50,8 @@ public record ConfigEntry(
     /**
      * A setting that can define the value.
      *
-     * @param name it may differ: a topic's {@code retention.ms} falls back to the broker's {@code log.retention.ms}
+     * @param name the name of this setting, which may differ: a topic's {@code retention.ms} falls back to the broker's
+     *     {@code log.retention.ms}
      * @param value null when it is secret
      */
     public record Synonym(String name, String value, Source source) {}

@@ -6,7 +6,8 @@ import java.util.Optional;
  * A group that exists.
  *
  * @param groupId its name
- * @param protocol such as {@code consumer}, {@code share} or {@code connect}; empty if it only stores offsets and never had members
+ * @param protocol the protocol type, such as {@code consumer}, {@code share} or {@code connect}; empty if it only
+ *     stores offsets and never had members
  * @param state empty if the broker is too old to send it (before 2.6)
  * @param type empty if the broker is too old to send it (before 3.8)
  */

@@ -47,7 +47,7 @@ final class CoordinatorCalls {
     /**
      * A request, and how to read its response.
      *
-     * @param name for timeout messages, in which it precedes the API's name
+     * @param name the text that precedes the API's name in time-out messages
      * @param onFailure receives a group that has failed
      * @param otherwise the fallback if the broker does not support this API or does not find the group with it; null for none
      */

@@ -4,7 +4,7 @@ package io.barnabas.clients.admin;
  * Options for describing settings.
  *
  * @param includeSynonyms whether to return the other settings that can define a value
- * @param includeDocumentation also what each setting is for
+ * @param includeDocumentation whether to include each setting's description
  */
 public record DescribeConfigsOptions(boolean includeSynonyms, boolean includeDocumentation) {
     public static final DescribeConfigsOptions DEFAULT = new DescribeConfigsOptions();

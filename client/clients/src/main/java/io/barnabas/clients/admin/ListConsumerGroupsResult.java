@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
  * The combined result of all brokers. Each broker lists the groups that it coordinates.
  *
  * @param valid the groups of the brokers that answered
- * @param errors of the brokers that did not
+ * @param errors the errors of the brokers that did not answer
  */
 public record ListConsumerGroupsResult(
         CompletableFuture<Collection<ConsumerGroupListing>> valid, CompletableFuture<List<ApiException>> errors) {

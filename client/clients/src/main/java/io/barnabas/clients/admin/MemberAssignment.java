@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * The partitions that a group member reads.
  *
- * @param topicPartitions in the order of its assignor
+ * @param topicPartitions the partitions in the order of the assignor
  */
 public record MemberAssignment(Set<TopicPartition> topicPartitions) {
     static final MemberAssignment NOTHING = new MemberAssignment(Set.of());

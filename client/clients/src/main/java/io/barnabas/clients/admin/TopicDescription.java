@@ -7,6 +7,6 @@ import java.util.List;
  * The description of a topic.
  *
  * @param internal whether it belongs to the brokers
- * @param partitions in the order of their numbers
+ * @param partitions the partitions in the order of their numbers
  */
 public record TopicDescription(String name, Uuid topicId, boolean internal, List<TopicPartitionInfo> partitions) {}

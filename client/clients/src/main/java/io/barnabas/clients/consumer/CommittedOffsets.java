@@ -41,7 +41,7 @@ final class CommittedOffsets {
     /**
      * The response to a request for committed offsets.
      *
-     * @param offsets of the partitions that have a commit
+     * @param offsets the offsets of those partitions that have a commit
      * @param failure null, or why the offsets are unknown
      */
     record Result(Map<TopicPartition, OffsetAndMetadata> offsets, ApiException failure) {}

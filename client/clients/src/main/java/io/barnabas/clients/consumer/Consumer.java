@@ -85,7 +85,8 @@ public final class Consumer<K, V> implements AutoCloseable {
     /**
      * Subscribes to these topics. The consumer joins its group in the next {@link #poll}.
      *
-     * @param topics they replace those of an earlier call; an empty collection is the same as {@link #unsubscribe}
+     * @param topics the topics, which replace those of an earlier call; an empty collection is the same as
+     *     {@link #unsubscribe}
      * @param listener notified of assigned and revoked partitions; may be null
      * @throws InvalidGroupIdException without a {@code group.id}
      * @throws IllegalStateException when it reads by pattern or by assignment

@@ -12,7 +12,7 @@ import java.util.List;
  * @param serializedValueSize bytes, -1 for null
  * @param key null for none
  * @param value null for a tombstone
- * @param leaderEpoch of the leader that wrote it, -1 if unknown
+ * @param leaderEpoch the epoch of the leader that wrote the record; -1 if unknown
  * @param deliveryCount how often a share group has delivered it, from 1; 0 outside share groups
  */
 public record ConsumerRecord<K, V>(

@@ -7,7 +7,7 @@ import java.util.Optional;
  * An offset that a group commits for a partition.
  *
  * @param offset the next record to read, 0 or more
- * @param leaderEpoch of the record before it, empty if unknown (KIP-320)
+ * @param leaderEpoch the leader epoch of the record before the offset; empty if unknown (KIP-320)
  * @param metadata text of the committer; never null
  */
 public record OffsetAndMetadata(long offset, Optional<Integer> leaderEpoch, String metadata) {

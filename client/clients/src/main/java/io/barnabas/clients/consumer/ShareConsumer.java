@@ -47,7 +47,7 @@ public final class ShareConsumer<K, V> implements AutoCloseable {
     private boolean subscribed;
 
     /**
-     * @param settings as for {@link Consumer}. {@code group.id} is required
+     * @param settings the same settings as for {@link Consumer}. {@code group.id} is required
      * @throws ConfigException if a setting is invalid, or does not apply to share groups
      */
     public ShareConsumer(Map<String, String> settings, Deserializer<K> keys, Deserializer<V> values) {

@@ -14,7 +14,7 @@ final class BufferMemory {
      * The memory of one batch.
      *
      * @param buffer where its bytes go
-     * @param bytes of the memory
+     * @param bytes the size of the leased memory
      */
     record Lease(byte[] buffer, int bytes) {}
 

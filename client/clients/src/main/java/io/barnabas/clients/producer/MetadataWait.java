@@ -15,7 +15,7 @@ final class MetadataWait {
     private final Runnable wakeup;
 
     /**
-     * @param maxBlockMs for how long at most
+     * @param maxBlockMs the limit of the wait
      * @param clockMs monotonic milliseconds
      * @param wakeup makes the producer's thread check which metadata is needed
      */

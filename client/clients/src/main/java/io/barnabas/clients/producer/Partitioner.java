@@ -8,9 +8,9 @@ public interface Partitioner extends AutoCloseable {
     /**
      * The number of a partition of the topic, for a record that names none.
      *
-     * @param key as handed to the producer; null for none
+     * @param key the key before serialization; null for none
      * @param keyBytes the key as it is written; null for none
-     * @param value as handed to the producer; may be null
+     * @param value the value before serialization; may be null
      * @param valueBytes the value as it is written; may be null
      * @param cluster the current metadata, which contains the topic
      */

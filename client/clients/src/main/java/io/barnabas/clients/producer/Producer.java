@@ -98,7 +98,7 @@ public final class Producer<K, V> implements AutoCloseable {
     /**
      * Starts a producer with interceptors.
      *
-     * @param interceptors in the order in which they see a record
+     * @param interceptors the interceptors in the order in which they see a record
      */
     public Producer(
             Map<String, String> settings,
@@ -307,8 +307,8 @@ public final class Producer<K, V> implements AutoCloseable {
     /**
      * Adds a consumer's offsets to the transaction. They are committed only if the transaction is.
      *
-     * @param offsets by partition the next offset to read
-     * @param groupMetadata of the consumer, so that the coordinator can fence a former member (KIP-447)
+     * @param offsets the next offset to read in each partition
+     * @param groupMetadata the consumer's membership, so that the coordinator can fence a former member (KIP-447)
      */
     public void sendOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {

@@ -198,7 +198,7 @@ final class ProducerBatch {
     /**
      * Completes all callbacks and futures: the records were written.
      *
-     * @param baseOffset of the first record, or -1
+     * @param baseOffset the offset of the first record, or -1
      * @param appendTime the broker's time stamp, or -1 for the records' own
      * @param bug receives exceptions from callbacks
      */
@@ -212,7 +212,7 @@ final class ProducerBatch {
     /**
      * Fails all callbacks and futures: the records were not written, or may not have been.
      *
-     * @param failures by the record's place in the batch
+     * @param failures returns the failure of a record, by its index in the batch
      * @param bug receives exceptions from callbacks
      */
     void fail(IntFunction<RuntimeException> failures, Consumer<RuntimeException> bug) {

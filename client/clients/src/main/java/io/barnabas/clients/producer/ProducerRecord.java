@@ -12,7 +12,7 @@ import java.util.Objects;
  * @param timestamp ms since the epoch; null for now
  * @param key null for none
  * @param value null deletes the key on a compacted topic
- * @param headers in order; keys may repeat
+ * @param headers the headers in their order; keys may repeat
  */
 public record ProducerRecord<K, V>(
         String topic, Integer partition, Long timestamp, K key, V value, List<Header> headers) {

@@ -22,7 +22,7 @@ final class PrefixTable {
     /**
      * Builds the table and links each prefix to its parent.
      *
-     * @param sorted by name
+     * @param sorted the patterns, sorted by name
      */
     private PrefixTable(List<PatternAcls> sorted) {
         patterns = sorted.toArray(PatternAcls[]::new);

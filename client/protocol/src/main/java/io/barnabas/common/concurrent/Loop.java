@@ -149,7 +149,7 @@ public final class Loop implements Executor {
     /**
      * Returns a future that completes on the loop like the given one. It fails with a {@link TimeoutException} if the time passes first.
      *
-     * @param source who does not answer if the time passes
+     * @param source the name of the service that has not answered if the time passes
      */
     public <T> CompletableFuture<T> adopt(CompletableFuture<T> future, long timeoutMs, String source) {
         CompletableFuture<T> adopted = new CompletableFuture<>();

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param defaultValue value when the key is absent; null for none
  * @param importance how likely an operator is to need it
  * @param doc one line: what it does, with its unit
- * @param validator which values are accepted, when not all of the type
+ * @param validator the check of a value, if not all values of the type are accepted
  * @param dynamicMode whether it may change while the broker runs
  * @param internal left out of listings of all settings unless it is set
  * @param required there is no default: the key must be given

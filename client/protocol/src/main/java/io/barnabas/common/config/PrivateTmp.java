@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * The temporary folders that a service manager deletes whenever the server stops. The systemd units name them in {@link #VARIABLE}.
  *
- * @param folders separated by colons. Empty if there are none
+ * @param folders the paths, separated by colons. Empty if there are none
  */
 public record PrivateTmp(String folders) {
     public static final String VARIABLE = "BARNABAS_PRIVATE_TMP";

@@ -9,7 +9,7 @@ public final class Distribution {
     /**
      * Creates a distribution from values and their counts.
      *
-     * @param values in ascending order
+     * @param values the values in ascending order
      * @param counts how often there was each value
      */
     Distribution(double[] values, long[] counts) {

@@ -5,6 +5,6 @@ import java.util.Map;
 /**
  * Values that share one MBean, each as an attribute of its own.
  *
- * @param attributes by name, such as {@code connection-count}
+ * @param attributes the gauges by attribute name, such as {@code connection-count}
  */
 public record Readings(Map<String, Gauge> attributes) implements Metric {}

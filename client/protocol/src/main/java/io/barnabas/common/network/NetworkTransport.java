@@ -19,7 +19,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 /**
  * Selects Netty's transport: native epoll if it can be loaded, otherwise the JDK's selector.
  *
- * @param name for log lines
+ * @param name the transport's name in log lines
  * @param io makes the I/O side of an event loop
  * @param serverChannel the listening socket's class
  * @param clientChannel the class of sockets that connect to others

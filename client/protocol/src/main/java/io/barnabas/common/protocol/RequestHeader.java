@@ -5,7 +5,7 @@ package io.barnabas.common.protocol;
  *
  * @param apiKey the API's number as received; it may be unknown
  * @param apiVersion the version of the body
- * @param correlationId chosen by the client, returned in the response
+ * @param correlationId an id that the client chooses and the response repeats
  * @param clientId the client's name for itself, or null
  */
 public record RequestHeader(short apiKey, short apiVersion, int correlationId, String clientId) {

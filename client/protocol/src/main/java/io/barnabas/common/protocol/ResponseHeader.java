@@ -3,7 +3,7 @@ package io.barnabas.common.protocol;
 /**
  * The header of a response.
  *
- * @param correlationId that of the request
+ * @param correlationId the id of the request that it answers
  * @param headerVersion 0, or 1 where tagged fields follow; not sent, both sides know it from the request
  */
 public record ResponseHeader(int correlationId, short headerVersion) {

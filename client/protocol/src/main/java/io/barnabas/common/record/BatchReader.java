@@ -57,7 +57,7 @@ public final class BatchReader implements AutoCloseable {
     /**
      * Creates a reader with a limit for the memory that a compressed batch takes. {@link #next} throws at a larger record.
      *
-     * @param maxRecordBytes at least {@link BufferSupplier#BUFFER_SIZE}
+     * @param maxRecordBytes the size of the largest record; at least {@link BufferSupplier#BUFFER_SIZE}
      */
     public BatchReader(RecordBatch batch, BufferSupplier buffers, int maxRecordBytes) {
         this.maxWindow = maxRecordBytes;

@@ -29,8 +29,8 @@ public final class LegacyBatchBuilder {
      * Creates an empty builder.
      *
      * @param magic 0 or 1
-     * @param compression not zstd, which these formats do not have
-     * @param timestampType whose timestamps the records have; magic 0 drops them
+     * @param compression any codec but zstd, which these formats do not have
+     * @param timestampType the meaning of the records' timestamps; magic 0 drops them
      * @throws IllegalArgumentException for magic 2 or zstd
      */
     public LegacyBatchBuilder(byte magic, Compression compression, TimestampType timestampType) {

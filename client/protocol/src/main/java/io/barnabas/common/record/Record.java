@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param timestamp milliseconds since the epoch; the batch's append time where the broker sets timestamps; -1 for none
  * @param key null, or a view whose remaining bytes are the key
  * @param value null (a tombstone on a compacted topic), or a view whose remaining bytes are the value
- * @param headers in the order they were added; never null
+ * @param headers the headers in the order in which they were added; never null
  */
 public record Record(long offset, long timestamp, ByteBuffer key, ByteBuffer value, Header[] headers) {
 

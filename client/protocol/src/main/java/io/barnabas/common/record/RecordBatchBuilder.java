@@ -58,7 +58,7 @@ public final class RecordBatchBuilder {
     /**
      * Writes into a reused array, whose contents do not matter.
      *
-     * @param buffer at least 61 bytes; the builder switches to a new array if the batch outgrows it
+     * @param buffer an array of at least 61 bytes; the builder switches to a new array if the batch outgrows it
      */
     public RecordBatchBuilder(Compression compression, byte[] buffer) {
         this.compression = compression;
@@ -146,7 +146,7 @@ public final class RecordBatchBuilder {
     /**
      * Appends records of another batch of magic 2 at their own offsets. It copies them as a stream, so they may unpack to any size.
      *
-     * @param source whose records are known to parse
+     * @param source a batch whose records are known to parse
      * @param kept the indexes of the records
      * @throws InvalidRecordException if the copy outgrows its source by more than the {@link RecordLimits}, because the producer has
      *     compressed far better
@@ -217,7 +217,7 @@ public final class RecordBatchBuilder {
      * Extends the batch's range of offsets and sequence numbers beyond its last record. Compaction does this when it drops the records at
      * the end of a batch.
      *
-     * @param offset at least that of the last record
+     * @param offset the end of the range, inclusive; at least the offset of the last record
      * @throws IllegalArgumentException if it is below that, or too far from the base offset
      */
     public RecordBatchBuilder lastOffset(long offset) {

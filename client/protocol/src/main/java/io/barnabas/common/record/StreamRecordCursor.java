@@ -125,7 +125,8 @@ final class StreamRecordCursor extends RecordCursor {
     /**
      * Moves to the next record, which {@link #next} of another cursor has checked, and passes it on unparsed.
      *
-     * @param target is called when the deltas are known, with the size of key, value and headers. Its result gets their bytes
+     * @param target called with the size of key, value and headers when the deltas are known. Its result gets their
+     *     bytes
      */
     void transferNext(IntFunction<Consumer<ByteBuffer>> target) {
         int size = readVarint();

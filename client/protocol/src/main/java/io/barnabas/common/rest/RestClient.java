@@ -25,7 +25,7 @@ public record RestClient(SSLSocketFactory sockets, boolean verifiesHostName, Lim
     /**
      * The limits of a request.
      *
-     * @param readTimeoutMs for each part of the response
+     * @param readTimeoutMs the time limit for each part of the response
      * @param maxBytes a longer response body is truncated
      */
     public record Limits(int connectTimeoutMs, int readTimeoutMs, int maxBytes) {}

@@ -34,7 +34,7 @@ final class RegistrySettings {
     /**
      * One address of the registry.
      *
-     * @param url without credentials and without a slash at the end
+     * @param url the URL without credentials and without a slash at the end
      * @param authorization the header with credentials, or null
      */
     record Address(String url, String authorization) {

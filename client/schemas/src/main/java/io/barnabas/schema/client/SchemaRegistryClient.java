@@ -44,7 +44,7 @@ public final class SchemaRegistryClient {
     /**
      * A version of a subject.
      *
-     * @param version from 1
+     * @param version the version's number, from 1
      */
     public record RegisteredSchema(int id, int version, SchemaText schema) {}
 
@@ -255,7 +255,8 @@ public final class SchemaRegistryClient {
     /**
      * Adds the texts of references, each after those that it uses.
      *
-     * @param context of the schema that has the references. They are in the same one, unless they name another
+     * @param context the context of the schema that has the references. They are in the same one, unless they name
+     *     another
      * @param loaded the lengths of the texts, by the names of their references
      */
     private void resolve(

@@ -40,7 +40,7 @@ final class Linker {
     private final Map<String, File> files = new HashMap<>();
 
     /**
-     * @param written as {@link ProtoParser} returns it
+     * @param written the file as {@link ProtoParser} returns it
      * @param qualified the same with full names
      * @param linked null if the file has a problem
      * @param problem a mistake other than in the syntax, or null

@@ -93,7 +93,10 @@ final class ProtoPrinter {
         return field.getTypeName().substring(field.getTypeName().lastIndexOf('.') + 1);
     }
 
-    /** @param groups by the name of their message. They are written among the messages, because they count as such. */
+    /**
+     * @param groups the group fields by the name of their message. They are written among the messages, because they
+     *     count as such.
+     */
     private void types(
             List<DescriptorProto> messages,
             List<EnumDescriptorProto> enums,

@@ -25,7 +25,7 @@ final class ProtobufCompatibility {
     /** Messages of one name in many packages can form many more pairs than there are messages. */
     private static final int MAX_FIELDS = 1_000_000;
 
-    /** @param localName without the package */
+    /** @param localName the name without the package */
     private record Message(String localName, DescriptorProto descriptor) {}
 
     /** The full names of two messages. */

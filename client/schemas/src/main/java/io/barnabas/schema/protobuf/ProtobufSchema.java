@@ -84,7 +84,7 @@ public final class ProtobufSchema implements ParsedSchema {
      * The messages that a record can mean with its message indexes. There can be several beside a {@code map<>}: some serializers
      * count its hidden entry type and others do not, and the stored text does not say where the entry type stood.
      *
-     * @param indexes at least one: the position of the outermost message, and then of each message in the one around it
+     * @param indexes the position of the outermost message, and then of each message in the one around it; not empty
      * @throws InvalidSchemaException if the schema cannot decode records, for example because it uses an unknown type
      */
     public List<Descriptor> messages(List<Integer> indexes) throws InvalidSchemaException {

@@ -22,7 +22,7 @@ public final class RecordJson implements BiFunction<byte[], Boolean, String> {
 
     private final RecordText text;
 
-    /** @param settings of {@link SchemaRegistryClient} and {@link MessageIndexes} */
+    /** @param settings the settings of {@link SchemaRegistryClient} and {@link MessageIndexes} */
     public RecordJson(Map<String, String> settings) {
         this(new SchemaRegistryClient(settings)::byId, settings);
     }

@@ -35,7 +35,7 @@ public final class RecordText {
         this(schemas, Map.of());
     }
 
-    /** @param settings of {@link MessageIndexes} */
+    /** @param settings the settings of {@link MessageIndexes} */
     public RecordText(Function<SchemaId, SchemaText> schemas, Map<String, String> settings) {
         this(schemas, settings, UnaryOperator.identity());
     }

@@ -39,7 +39,7 @@ public final class RegistryEncoder implements SchemaEncoder {
     private final RecordJson decoder;
     private final MessageIndexes messages;
 
-    /** @param settings of {@link SchemaRegistryClient} and {@link MessageIndexes} */
+    /** @param settings the settings of {@link SchemaRegistryClient} and {@link MessageIndexes} */
     public RegistryEncoder(Map<String, String> settings) {
         registry = new SchemaRegistryClient(settings);
         decoder = new RecordJson(registry::byId, settings);

@@ -38,7 +38,7 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private transient Counter skipped;
 
     /**
-     * @param recordColumns they follow those of the value
+     * @param recordColumns the metadata columns, which follow the columns of the value
      * @param job null unless the statement is an INSERT of a named job
      */
     RecordReader(

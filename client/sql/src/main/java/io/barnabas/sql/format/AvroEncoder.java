@@ -17,7 +17,7 @@ final class AvroEncoder {
     private AvroEncoder() {}
 
     /**
-     * @param row has the types that {@link AvroTypes} gives to the schema
+     * @param row a row with the types that {@link AvroTypes} gives to the schema
      * @throws IllegalArgumentException if the schema does not allow a value
      */
     static byte[] encode(Schema record, JsonNode row) {

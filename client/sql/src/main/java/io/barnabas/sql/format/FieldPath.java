@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * The position of a field while a schema is converted to columns. It finds recursive types, and limits the result: a short schema
  * that uses each type twice in the next one has billions of fields.
  *
- * @param name such as {@code geo.city}
+ * @param name a name such as {@code geo.city}
  * @param types the named types around the field
  * @param count the fields of the whole schema so far
  */

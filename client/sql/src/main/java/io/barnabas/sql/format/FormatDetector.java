@@ -36,7 +36,7 @@ public final class FormatDetector {
 
     /**
      * @param registry finds a schema. It is only asked if the values seem to have schemas.
-     * @param settings of {@link MessageIndexes}
+     * @param settings the settings of {@link MessageIndexes}
      */
     public FormatDetector(Function<SchemaId, SchemaText> registry, Map<String, String> settings) {
         this.schemas = new Schemas(registry);
@@ -46,7 +46,8 @@ public final class FormatDetector {
     /**
      * The form of values.
      *
-     * @param values at least one, the newest last. The id of a schema is in front, also if the record has it in a header.
+     * @param values one or more values, the newest last. The id of a schema is in front, also if the record has it in a
+     *     header.
      * @param newer gives a later version of a schema of the values, or null
      * @throws IOException if the values need a schema that cannot be used. The message says why.
      */

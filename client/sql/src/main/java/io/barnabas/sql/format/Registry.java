@@ -27,7 +27,7 @@ public final class Registry implements Serializable {
     private transient SchemaRegistryClient client;
 
     /**
-     * @param settings of {@link SchemaRegistryClient}
+     * @param settings the settings of {@link SchemaRegistryClient}
      * @param isConfigured whether the user gave the address. At the default address, there may be no registry.
      */
     public Registry(Map<String, String> settings, Duration patience, boolean isConfigured) {

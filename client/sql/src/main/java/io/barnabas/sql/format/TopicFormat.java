@@ -128,7 +128,7 @@ public record TopicFormat(
                 : this;
     }
 
-    /** @param digits those that the values need. The type of the field can ask for more. */
+    /** @param digits the digits that the values need. The type of the field can ask for more. */
     TopicFormat withTime(TimeForm form, int digits) {
         LogicalType type = row.getTypeAt(row.getFieldIndex(TIME_FIELD));
         int declared = type.is(LogicalTypeFamily.TIMESTAMP) ? LogicalTypeChecks.getPrecision(type) : 0;

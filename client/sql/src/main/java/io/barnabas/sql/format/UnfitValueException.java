@@ -28,7 +28,7 @@ public final class UnfitValueException extends RuntimeException {
         return problem;
     }
 
-    /** @param type that of the column, or of the part of it that has the value */
+    /** @param type the type of the column, or of the part of it that has the value */
     public static UnfitValueException of(String value, String column, LogicalType type) {
         return new UnfitValueException(
                 "The value " + value + " in the column " + column + " does not fit the type " + type.asSummaryString(),

@@ -24,8 +24,9 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
  * of these components and those of {@link TopicFormat}.
  *
  * @param plan Flink's plan, which includes views and options, with the types of the columns and the time zone
- * @param formats by topic, with null for an empty one. A later sample of the records could have other columns.
- * @param topicIds by topic
+ * @param formats the format of each topic, with null for an empty one. A later sample of the records could have other
+ *     columns.
+ * @param topicIds the id of each topic, by its name
  */
 record Definition(String plan, Map<String, TopicFormat> formats, Map<String, String> topicIds) {
     private static final String FILE = "definition.json";

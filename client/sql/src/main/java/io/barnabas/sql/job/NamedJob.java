@@ -102,7 +102,7 @@ public final class NamedJob {
     /**
      * Takes over from earlier runs of the next INSERT, and returns Flink's settings for it.
      *
-     * @param formats of all topics in the statement
+     * @param formats the formats of all topics in the statement
      * @throws IllegalStateException if results could be lost or written twice
      */
     public Configuration start(String plan, Map<String, TopicFormat> formats) {

@@ -106,7 +106,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
     /**
      * Tries again after {@link #onLoadFailed}.
      *
-     * @return as {@link #beginLoad}; null when the term is over
+     * @return the same as {@link #beginLoad}; null when the term is over
      */
     public @Nullable S beginLoadAgain(int epoch) {
         return state instanceof Failed && state.epoch() == epoch ? load(epoch) : null;

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Exactly one of the two is called, once, in an event of the partition's owner. It may change the shard's state and
  * answer requests.
  *
- * @param records to be appended, in order; may be empty
- * @param producer in whose transaction; null for records that count as soon as they are appended
+ * @param records the records to append, in order; may be empty
+ * @param producer the producer whose transaction has the records; null for records that count as soon as they are
+ *     appended
  * @param afterPending whether the answer waits for records appended by earlier events, though it has none of its own
  * @param divisible whether the records may be split into several batches if they are too large for one
  * @param onCommitted what follows from success

@@ -14,7 +14,7 @@ public interface CoordinatorShard {
      *
      * @param offset the record's, in the partition
      * @param timestampMs the record's, ms since the epoch
-     * @param record of a known type. The caller skips the others
+     * @param record a record of a known type. The caller skips the others
      */
     void replay(long offset, long timestampMs, CoordinatorRecord record);
 

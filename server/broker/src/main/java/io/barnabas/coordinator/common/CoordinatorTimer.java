@@ -8,7 +8,6 @@ public interface CoordinatorTimer {
      * Sets a timer, in place of one that has the same key.
      *
      * @param key names the timer within its shard
-     * @param delayMs from now, milliseconds
      * @param event runs when the timer is due. It receives the current time in ms since the epoch
      */
     void schedule(String key, long delayMs, LongFunction<CoordinatorResult> event);

@@ -7,7 +7,7 @@ public final class GroupPartitioner {
     /**
      * The group's partition, as Kafka chooses it.
      *
-     * @param partitions of the topic, at least 1
+     * @param partitions the topic's number of partitions, at least 1
      */
     public static int partitionFor(String groupId, int partitions) {
         int hash = groupId.hashCode();

@@ -79,7 +79,7 @@ public final class ShardMemory {
     /**
      * Counts a refusal. It also warns, because most of these responses have no message.
      *
-     * @param id of the group, or the transactional id
+     * @param id the group id or the transactional id
      */
     public void onRefusal(String id, long nowMs) {
         ofBroker.onRefusal();

@@ -44,7 +44,7 @@ final class AuditLog {
     private static final long QUOTA_PERIOD_NS = TimeUnit.DAYS.toNanos(1);
     private static final long CLOSE_TIMEOUT_S = 10;
 
-    /** @param maxBytes of each file with its predecessors */
+    /** @param maxBytes the limit for each file together with its predecessors */
     record Settings(Path dir, long maxBytes, int brokerId) {}
 
     private final Time time;

@@ -21,7 +21,7 @@ final class Repeats {
     /** Takes the folded entries. */
     @FunctionalInterface
     interface Sink {
-        /** @param timeMs of the last of the {@code count} events */
+        /** @param timeMs the time of the last of the {@code count} events */
         void accept(Entry entry, long timeMs, long count);
     }
 
@@ -50,7 +50,8 @@ final class Repeats {
      * Passes on an event, or counts it.
      *
      * @param resource keeps the events that share it in order, so only consecutive ones are folded; null if the order does not matter
-     * @param offsets by partition. The entry that is passed on has the latest offset of each partition as its details
+     * @param offsets the event's offsets by partition. The entry that is passed on has the latest offset of each
+     *     partition as its details
      */
     synchronized void add(Entry entry, @Nullable String resource, Map<String, Long> offsets, long timeMs) {
         String key = entry.key();

@@ -32,7 +32,7 @@ final class RollingFile {
     /**
      * Creates the file if it does not exist.
      *
-     * @param maxBytes of all parts together
+     * @param maxBytes the limit for all parts together
      * @throws IOException if it cannot be written
      */
     RollingFile(Path path, long maxBytes) throws IOException {
@@ -69,7 +69,7 @@ final class RollingFile {
     /**
      * Appends the lines, all or none.
      *
-     * @param lines without line breaks, and together smaller than a part
+     * @param lines the lines without line breaks, which together are smaller than a part
      */
     void append(List<byte[]> lines) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(

@@ -49,7 +49,7 @@ public final class Balancer implements AutoCloseable {
     /**
      * Begins to follow which brokers restart.
      *
-     * @param brokers is closed with this
+     * @param brokers the client for requests to brokers, which is closed with the balancer
      * @param executor one thread, on which a plan may take seconds
      */
     public Balancer(

@@ -8,7 +8,7 @@ import io.barnabas.server.config.KafkaConfig;
 /**
  * The services that a broker gives the balancer, whether it is elected or not.
  *
- * @param config has the balancer's settings
+ * @param config the broker's settings, which include those of the balancer
  */
 record BalancerParts(
         int brokerId,

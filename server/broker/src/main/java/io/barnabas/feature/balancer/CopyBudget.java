@@ -14,7 +14,7 @@ import java.util.Optional;
  * Checks copies against the free space that was measured last. A plan may count on room that other moves have not made yet, and logs
  * and other programs go on writing.
  *
- * @param logDirs by broker, with the logs of the moves
+ * @param logDirs the directories of each broker, with the logs of the moves
  */
 record CopyBudget(Map<Integer, LogDirs> logDirs, SharedVolumes volumes) {
     /**

@@ -14,16 +14,16 @@ import java.util.TreeMap;
 /**
  * A broker's online log directories, from its DescribeLogDirs response.
  *
- * @param dirs by path
+ * @param dirs the directories by path
  * @param futures the copies that are on their way to another directory of the broker (KIP-113)
  */
 record LogDirs(SortedMap<String, Dir> dirs, Map<TopicPartition, Log> logs, Map<TopicPartition, Log> futures) {
     /**
      * A log directory.
      *
-     * @param totalBytes of its volume, -1 if unknown
-     * @param usableBytes of its volume, -1 if unknown
-     * @param logBytes of the logs that were asked for
+     * @param totalBytes the size of its volume; -1 if unknown
+     * @param usableBytes the usable space of its volume; -1 if unknown
+     * @param logBytes the size of the logs that were asked for
      */
     record Dir(long totalBytes, long usableBytes, long logBytes) {}
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The throttle rates that an operator has set. {@link ThrottleKeeper} leaves them as they are, so they replace the balancer's.
  *
  * @param byName bytes per second, by the name of the setting and by broker
- * @param sentences describe these rates and their source
+ * @param sentences texts that describe these rates and their source
  */
 record OperatorRates(Map<String, SortedMap<Integer, Long>> byName, List<String> sentences) {
     static final OperatorRates NONE = new OperatorRates(Map.of(), List.of());

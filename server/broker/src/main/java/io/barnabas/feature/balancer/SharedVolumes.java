@@ -60,7 +60,7 @@ final class SharedVolumes {
     /**
      * Guesses the volumes.
      *
-     * @param logDirs by broker, with all logs
+     * @param logDirs the directories of each broker, with all logs
      * @param hostOf the host name of a broker
      */
     static SharedVolumes guess(Map<Integer, LogDirs> logDirs, IntFunction<String> hostOf) {

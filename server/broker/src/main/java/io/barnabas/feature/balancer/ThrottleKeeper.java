@@ -60,7 +60,7 @@ final class ThrottleKeeper {
     /**
      * Sets what the stored moves need, and removes the rest of its own.
      *
-     * @param writeRate of a move's partition, bytes per second
+     * @param writeRate returns the write rate of a move's partition, in bytes per second
      * @param reassigned partitions that somebody moves. They keep their entries where the operator has a rate, who may have
      *     set the same ones. Elsewhere their writes would use up the balancer's rate, and no move would end
      * @return whether it has changed a setting

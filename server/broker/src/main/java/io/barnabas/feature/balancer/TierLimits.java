@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * The tiered topics, and the brokers that must not get their replicas.
  *
  * @param topics empty if no broker is barred
- * @param brokers those that are known to lack tiered storage
+ * @param brokers the brokers that are known to lack tiered storage
  */
 record TierLimits(Set<String> topics, Set<Integer> brokers) {
     private static final TierLimits NONE = new TierLimits(Set.of(), Set.of());

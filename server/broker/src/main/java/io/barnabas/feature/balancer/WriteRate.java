@@ -7,7 +7,7 @@ package io.barnabas.feature.balancer;
  *
  * @param bytesPerSecond 0 until two samples could be compared
  * @param observedMs the weight of that mean
- * @param bytesPerOffset of the latest writes that showed in the size; 0 if unknown
+ * @param bytesPerOffset the bytes per offset of the latest writes that showed in the size; 0 if unknown
  */
 record WriteRate(Sample last, double bytesPerSecond, long observedMs, double bytesPerOffset) {
     /** The leader's log at one time: its local start offset, high watermark and local size. */

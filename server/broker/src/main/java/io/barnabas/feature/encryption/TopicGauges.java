@@ -16,7 +16,7 @@ final class TopicGauges {
     /**
      * Adds, updates and removes the gauges.
      *
-     * @param topics for each encrypted topic, whether all its logs on this broker are settled
+     * @param topics whether all logs of each encrypted topic on this broker are settled
      */
     void show(Map<String, Boolean> topics) {
         shown.keySet().stream()

@@ -97,7 +97,7 @@ public final class ErasureRunner implements AutoCloseable {
     /**
      * Registers the metrics and the hook that erases logs while they load.
      *
-     * @param executor for light work that does not block
+     * @param executor runs light work that does not block
      */
     public ErasureRunner(
             int brokerId,

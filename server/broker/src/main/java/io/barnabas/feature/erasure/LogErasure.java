@@ -31,8 +31,9 @@ final class LogErasure {
      * A log in which no key was found.
      *
      * @param truncations see {@link UnifiedLog#truncations}
-     * @param highWatermark before the log was read. Records above it may have been replaced or added since
-     * @param logEnd at the same time
+     * @param highWatermark the high watermark before the log was read. Records above it may have been replaced or added
+     *     since
+     * @param logEnd the log end offset at the same time
      * @param blockedAtEnd the log end offset if the last record had to stay; else -1
      * @param left records that could not be rewritten; null if there are none
      */
@@ -55,7 +56,7 @@ final class LogErasure {
     /**
      * Creates the state of a log that has not been read yet.
      *
-     * @param removedBefore by earlier runs of this broker
+     * @param removedBefore the number of records that earlier runs of this broker have removed
      */
     LogErasure(long removedBefore) {
         this.removed = new AtomicLong(removedBefore);

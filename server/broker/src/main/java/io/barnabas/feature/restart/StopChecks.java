@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out what the stop of a broker would do to its partitions. It applies {@link Redundancy} to the replicas that can be relied on,
  * which may be fewer than the ISR.
  *
- * @param conditions of each broker that responds, and so at least of this one
+ * @param conditions the condition of each broker that responds, and so at least of this one
  */
 record StopChecks(Snapshot cluster, Map<Integer, Condition> conditions, long nowMs) {
     /**

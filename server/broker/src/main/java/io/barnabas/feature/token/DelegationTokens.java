@@ -85,7 +85,7 @@ public final class DelegationTokens {
     /**
      * Creates the service without loading the tokens.
      *
-     * @param timers for time-outs and the periodic check; nothing blocks them
+     * @param timers runs the time-outs and the periodic check; nothing blocks it
      */
     public DelegationTokens(
             Settings settings,
@@ -126,7 +126,8 @@ public final class DelegationTokens {
      * Creates a token. The future fails with POLICY_VIOLATION if the owner's tokens would take too much memory, and with REQUEST_TIMED_OUT
      * if ZooKeeper does not respond in time.
      *
-     * @param maxLifetimeMs after this time it cannot be renewed; 0 or less for the longest time that is allowed
+     * @param maxLifetimeMs the time after which the token cannot be renewed; 0 or less for the longest time that is
+     *     allowed
      */
     public CompletableFuture<SignedToken> create(
             KafkaPrincipal owner, KafkaPrincipal requester, List<KafkaPrincipal> renewers, long maxLifetimeMs) {
@@ -181,7 +182,7 @@ public final class DelegationTokens {
      * DELEGATION_TOKEN_OWNER_MISMATCH, DELEGATION_TOKEN_EXPIRED or REQUEST_TIMED_OUT.
      *
      * @param principal must be the owner or a renewer
-     * @param periodMs from now on; negative for delegation.token.expiry.time.ms
+     * @param periodMs the time from now until it expires; negative for delegation.token.expiry.time.ms
      * @return the new expiry time in milliseconds since 1970
      */
     public CompletableFuture<Long> renew(KafkaPrincipal principal, byte[] hmac, long periodMs) {
@@ -197,7 +198,7 @@ public final class DelegationTokens {
      * REQUEST_TIMED_OUT or, unless it deletes the token, DELEGATION_TOKEN_EXPIRED.
      *
      * @param principal must be the owner or a renewer
-     * @param periodMs from now on; negative deletes the token at once
+     * @param periodMs the time from now until it expires; negative deletes the token at once
      * @return the new expiry time in milliseconds since 1970
      */
     public CompletableFuture<Long> expire(KafkaPrincipal principal, byte[] hmac, long periodMs) {

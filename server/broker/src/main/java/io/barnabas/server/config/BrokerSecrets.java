@@ -34,7 +34,7 @@ public final class BrokerSecrets {
         return TopicConfigDef.DEF.key(name).isEmpty() && ConfigSynonyms.sensitive(name);
     }
 
-    /** @param fileConfig has the settings {@code password.encoder.*} */
+    /** @param fileConfig the broker's settings, of which it uses {@code password.encoder.*} */
     public BrokerSecrets(KafkaConfig fileConfig) {
         this.encoder = encoder(fileConfig, SecurityConfigs.PASSWORD_ENCODER_SECRET);
         this.oldEncoder = encoder(fileConfig, SecurityConfigs.PASSWORD_ENCODER_OLD_SECRET);
@@ -73,7 +73,7 @@ public final class BrokerSecrets {
      * Returns the changed settings in their stored form.
      *
      * @param resourceName the broker's id, or empty for the default of all brokers
-     * @param changed in clear text
+     * @param changed the changed settings in clear text
      * @param stored the present ones. Secrets that have not changed stay as they are
      * @param clear the present ones in clear text
      * @throws ApiException if a secret cannot be stored, with Apache's error and message

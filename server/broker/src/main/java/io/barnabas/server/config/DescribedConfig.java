@@ -37,7 +37,7 @@ public record DescribedConfig(
     /**
      * One place that gives a key a value.
      *
-     * @param value as text, null for a secret
+     * @param value the value as text; null for a secret
      */
     public record Synonym(String name, String value, ConfigSource source) {}
 

@@ -17,7 +17,8 @@ public final class OfflineBrokerConfig {
     /**
      * Checks settings and encrypts the secrets among them.
      *
-     * @param settings in clear text, and {@code password.encoder.*} for their encryption, which is not stored
+     * @param settings the settings in clear text, and {@code password.encoder.*} for their encryption, which is not
+     *     stored
      * @param perBroker whether they are for one broker, not for all
      * @return the settings as they are stored
      * @throws ConfigException if the broker would refuse a setting

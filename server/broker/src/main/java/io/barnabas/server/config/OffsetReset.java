@@ -8,7 +8,7 @@ import java.time.format.DateTimeParseException;
 /**
  * A value of {@code share.auto.offset.reset}.
  *
- * @param age with {@code BY_DURATION}, the group starts at the first record that is not older; otherwise zero
+ * @param age the age of the oldest record at which the group may start with {@code BY_DURATION}; otherwise zero
  */
 public record OffsetReset(Strategy strategy, Duration age) {
     static final Validator VALIDATOR = new Validator() {

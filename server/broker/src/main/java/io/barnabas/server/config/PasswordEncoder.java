@@ -52,7 +52,7 @@ final class PasswordEncoder {
     /**
      * Creates an encoder with the algorithms in {@code password.encoder.*}.
      *
-     * @param settings as in server.properties
+     * @param settings the settings as in server.properties
      */
     PasswordEncoder(Password secret, Map<String, String> settings) {
         this.secret = secret;

@@ -12,7 +12,7 @@ import java.util.List;
  * @param error why it is refused as a whole, else NONE
  * @param session the session it belongs to; null unless incremental
  * @param subscription the partitions to read
- * @param wanted those of them that are active when the request arrives, in order
+ * @param wanted the partitions among them that are active when the request arrives, in order
  */
 public record FetchContext(
         Kind kind, Errors error, FetchSession session, FetchSubscription subscription, List<FetchPartition> wanted) {

@@ -131,8 +131,6 @@ final class FetchSessionClient {
     /**
      * Updates the session from the top-level fields of the leader's response.
      *
-     * @param error of the answer
-     * @param responseSessionId of the response
      * @return whether the response is valid and its partitions can be processed
      */
     boolean onResponse(Errors error, int responseSessionId) {

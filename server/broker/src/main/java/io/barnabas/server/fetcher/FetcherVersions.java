@@ -2,13 +2,7 @@ package io.barnabas.server.fetcher;
 
 import io.barnabas.controller.InterBrokerProtocol;
 
-/**
- * The API versions that a follower uses, by inter.broker.protocol.version.
- *
- * @param fetch of Fetch
- * @param listOffsets of ListOffsets
- * @param offsetForLeaderEpoch of OffsetForLeaderEpoch
- */
+/** The API versions that a follower uses, by inter.broker.protocol.version. */
 public record FetcherVersions(short fetch, short listOffsets, short offsetForLeaderEpoch) {
     private static final short FIRST_FETCH_WITH_DIVERGENCE = 12;
     private static final short FIRST_FETCH_BY_TOPIC_ID = 13;

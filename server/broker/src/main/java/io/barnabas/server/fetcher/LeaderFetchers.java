@@ -35,8 +35,8 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
      *
      * @param links opens links to leaders
      * @param endPoints a live broker's inter-broker listener, null if unknown
-     * @param brokerEpoch of this broker's newest registration, -1 before the first
-     * @param throttle of followers that have fallen behind
+     * @param brokerEpoch returns the epoch of this broker's newest registration; -1 before the first
+     * @param throttle limits the followers that have fallen behind
      * @param metrics gets the values of {@code ReplicaFetcherManager}, {@code FetcherStats} and {@code FetcherLagMetrics}
      */
     public record Ports(

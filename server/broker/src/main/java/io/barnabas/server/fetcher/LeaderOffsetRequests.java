@@ -41,7 +41,7 @@ final class LeaderOffsetRequests {
         /**
          * Receives the offset that the leader has returned.
          *
-         * @param epoch of the requested end offset, -1 for a start offset or if unknown
+         * @param epoch the leader epoch of the requested end offset; -1 for a start offset or if unknown
          */
         void handleResponse(FollowedPartition partition, Phase phase, int epoch, long offset);
     }

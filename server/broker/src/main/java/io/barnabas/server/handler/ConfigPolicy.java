@@ -10,7 +10,7 @@ public interface ConfigPolicy {
      * Checks a change of one resource's settings. Does not block. A veto fails the future with an {@code ApiException}.
      *
      * @param resourceType the number in the protocol
-     * @param name of a topic or group, a broker's id, or empty for all brokers
+     * @param name the name of a topic or group, a broker's id, or empty for all brokers
      * @param requested the keys and values in the request. A deletion may have the value null
      * @param overrides all overrides of the resource after the change
      */

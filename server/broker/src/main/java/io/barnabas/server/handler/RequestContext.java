@@ -69,7 +69,7 @@ public interface RequestContext extends AuthorizableRequest {
      * Ends the request with a response, after which the connection is closed. Both wait for a moment, so that guessing
      * passwords is slow.
      *
-     * @param reason for the log, without secrets
+     * @param reason the text for the log, without secrets
      */
     void refuseLogin(ApiMessage response, String reason);
 

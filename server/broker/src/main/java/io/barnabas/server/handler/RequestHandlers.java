@@ -50,8 +50,9 @@ public final class RequestHandlers {
      * @param observer sees every request
      * @param auditor sees changes and failed logins
      * @param quotas limit the clients of all requests and connections
-     * @param plugins has the threads for an authorizer or a quota callback that may block; can be null without them
-     * @param features for ApiVersions
+     * @param plugins the host of the threads for an authorizer or a quota callback that may block; can be null without
+     *     them
+     * @param features returns the feature levels that ApiVersions reports
      * @throws IllegalArgumentException if two handlers serve one API, or if a range of versions is empty or wider than
      *     the protocol
      */

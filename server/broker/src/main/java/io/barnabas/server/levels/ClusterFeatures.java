@@ -165,7 +165,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
     /**
      * Changes a level.
      *
-     * @param level from 0 to the feature's maximum
+     * @param level the new level, from 0 to the feature's maximum
      * @return fails with INVALID_UPDATE_VERSION if the level rises and a broker does not offer the feature
      */
     public CompletableFuture<Void> update(ClusterFeature feature, short level, boolean validateOnly) {

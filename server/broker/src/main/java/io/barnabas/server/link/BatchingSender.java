@@ -28,8 +28,8 @@ public final class BatchingSender<K, T> {
      *
      * @param maxInFlight requests without a response
      * @param maxLanes further lanes are refused. The user must limit the items in a lane
-     * @param requiredVersions unless empty, ApiVersions must show these before a batch is sent, and again after a failure. A
-     *     broker would close the connection for a request that it does not know
+     * @param requiredVersions the versions that ApiVersions must show before a batch is sent, and again after a
+     *     failure; empty for no check. A broker would close the connection for a request that it does not know
      * @param failFast whether the waiting items fail together with a batch
      */
     public record Settings(int maxInFlight, int maxLanes, Map<ApiKeys, Short> requiredVersions, boolean failFast) {}
@@ -73,7 +73,7 @@ public final class BatchingSender<K, T> {
     private final Batcher<K, T> batcher;
     private final Map<Peer, Destination> destinations = new ConcurrentHashMap<>();
 
-    /** @param client is used by nothing else. When it closes a link, the items that wait for that link fail */
+    /** @param client a client that nothing else uses. When it closes a link, the items that wait for that link fail */
     public BatchingSender(BrokerClient client, Settings settings, Batcher<K, T> batcher) {
         this.client = client;
         this.settings = settings;

@@ -10,7 +10,7 @@ import java.util.function.ToLongFunction;
 /**
  * A value that every partition of this broker has. There may be tens of thousands of partitions, so nothing is stored for them.
  *
- * @param name without the tags of the partition
+ * @param name the metric's name without the tags of the partition
  * @param isInt whether Apache Kafka shows it as an {@link Integer} instead of a {@link Long}
  * @param value calculates it without blocking
  */

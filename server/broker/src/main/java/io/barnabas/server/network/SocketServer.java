@@ -157,7 +157,8 @@ public final class SocketServer implements AutoCloseable {
     /**
      * Begins to accept connections on each listener as soon as it is ready.
      *
-     * @param ready by the names of listeners: they accept connections only when this has succeeded. The others wait for all
+     * @param ready a future for some listeners, by name. Each accepts connections only when its future has succeeded.
+     *     The other listeners wait for all
      */
     public void enableRequestProcessing(Map<String, CompletableFuture<?>> ready) {
         LOG.info("{} Enabling request processing.", logPrefix);

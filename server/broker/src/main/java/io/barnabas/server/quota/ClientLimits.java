@@ -130,7 +130,7 @@ final class ClientLimits {
     /**
      * Sets the limit of an entity.
      *
-     * @param limit per second; null removes it
+     * @param limit the allowed amount per second; null removes the limit
      */
     void set(QuotaEntity entity, Double limit) {
         String user = entity.name(QuotaEntity.USER);

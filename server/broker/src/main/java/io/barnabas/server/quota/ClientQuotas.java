@@ -26,8 +26,8 @@ public final class ClientQuotas {
     private volatile boolean active;
 
     /**
-     * @param windows for all quotas but that on changes of topics
-     * @param mutationWindows for changes of topics
+     * @param windows the windows of all quotas but that on changes of topics
+     * @param mutationWindows the windows of the quota on changes of topics
      */
     public ClientQuotas(QuotaWindows windows, QuotaWindows mutationWindows, Time time) {
         this(windows, mutationWindows, time, null);

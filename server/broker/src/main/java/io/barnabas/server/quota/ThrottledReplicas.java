@@ -18,7 +18,7 @@ final class ThrottledReplicas {
     /**
      * The partitions whose replica at this broker is named.
      *
-     * @param list as it was validated when it was stored; null for none
+     * @param list the setting's value, which was validated when it was stored; null for none
      * @return null for all partitions
      */
     static Set<Integer> partitionsAt(int brokerId, String list) {

@@ -16,7 +16,7 @@ public interface InSyncReplicas {
      * @param leaderEpoch the epoch it leads in
      * @param partitionEpoch the state it is based on
      * @param isr the proposed set, the leader among it
-     * @param brokerEpochs of each of the set, -1 where unknown (KIP-903)
+     * @param brokerEpochs the broker epoch of each member of the set; -1 where unknown (KIP-903)
      * @param leaderRecoveryState {@link LeaderAndIsr#RECOVERED} or {@link LeaderAndIsr#RECOVERING}
      */
     record Proposal(

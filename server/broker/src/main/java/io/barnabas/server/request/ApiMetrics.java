@@ -40,7 +40,9 @@ final class ApiMetrics implements IntConsumer {
     /** The meters of deprecated requests (KIP-896), by version and software. */
     private final Map<Short, Map<ClientInformation, Meter>> deprecated = new ConcurrentHashMap<>();
 
-    /** @param name of the API, such as {@code Fetch}, or of a kind of requests, such as {@code FetchFollower} */
+    /**
+     * @param name the name of the API, such as {@code Fetch}, or of a kind of requests, such as {@code FetchFollower}
+     */
     ApiMetrics(Metrics metrics, ApiKeys api, String name) {
         this.metrics = metrics;
         this.name = name;

@@ -28,7 +28,7 @@ public final class BrokerCallers implements RequestObserver {
     /** A client that claims to be a broker. It is one only if it has the permission ClusterAction. */
     public record Caller(KafkaPrincipal principal, InetAddress address, String listener, SecurityProtocol protocol) {}
 
-    /** @param listeners those that brokers use among themselves */
+    /** @param listeners the listeners that brokers use among themselves */
     public BrokerCallers(List<String> listeners) {
         this.listeners = listeners;
     }

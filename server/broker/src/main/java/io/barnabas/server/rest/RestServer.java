@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * A server with a REST API.
  *
- * @param url without user name and password, and without a slash at its end
+ * @param url the URL without user name and password, and without a slash at its end
  * @param credentials {@code user:password}, or null
  */
 public record RestServer(URI url, Password credentials) {
@@ -54,7 +54,7 @@ public record RestServer(URI url, Password credentials) {
     /**
      * Sends a request.
      *
-     * @param path with the query, encoded
+     * @param path the encoded path with its query
      * @param json the body; null for none
      * @throws IOException if the server does not answer
      */

@@ -34,7 +34,7 @@ public final class SchemaRegistry implements SchemaIds {
     /**
      * The time limits of lookups, in milliseconds.
      *
-     * @param limit after this time a lookup counts as failed
+     * @param limit the time after which a lookup counts as failed
      * @param secondLook the pause before an unknown id is looked up again. Registries behind a load balancer learn of new schemas one after
      *     the other
      */

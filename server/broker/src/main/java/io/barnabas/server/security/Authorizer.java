@@ -57,7 +57,8 @@ public interface Authorizer {
     /**
      * Starts the authorizer with the broker's advertised listeners, before they accept connections. May block.
      *
-     * @return by the names of listeners: completes when it can decide about their requests. The others wait for all
+     * @return a future for some listeners, by name, which completes when the authorizer can decide about their
+     *     requests. The other listeners wait for all
      */
     default Map<String, CompletableFuture<?>> start(List<EndPoint> endPoints) {
         return Map.of();

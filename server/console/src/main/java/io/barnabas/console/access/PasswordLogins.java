@@ -60,7 +60,7 @@ public final class PasswordLogins implements AutoCloseable {
     private record Login(
             Client client, Peer peer, String password, Consumer<KafkaPrincipal> accepted, Consumer<Response> refused) {}
 
-    /** @param security of a listener with SASL */
+    /** @param security the security of a listener with SASL */
     public PasswordLogins(ListenerSecurity security, PeerLogger log, Auditor auditor, Time time) {
         this.security = security;
         this.log = log;

@@ -23,11 +23,11 @@ import java.util.Set;
 /**
  * The names and addresses with which the brokers connect to each other. An action must not lock them out.
  *
- * @param principals of this broker, and of the brokers that have sent it requests since its start
- * @param addresses from which they have done so, and those of the running brokers' hosts
+ * @param principals the principals of this broker, and of the brokers that have sent it requests since its start
+ * @param addresses the addresses of those requests, and those of the running brokers' hosts
  * @param scram the mechanism with which brokers log in; null unless it is SCRAM
  * @param scramUsers the names with which they do that
- * @param rules of this broker's authorizer. Those of the others should be the same
+ * @param rules the settings of this broker's authorizer. Those of the others should be the same
  */
 record BrokerIdentity(
         Set<KafkaPrincipal> principals,

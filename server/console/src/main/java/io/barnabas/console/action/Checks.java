@@ -97,7 +97,7 @@ public final class Checks {
         return result;
     }
 
-    /** @param message of the broker; can be null */
+    /** @param message the broker's error message; can be null */
     static void noError(short code, String message) {
         if (code != Errors.NONE.code()) {
             throw new ActionException(reason(code, message));
@@ -116,7 +116,7 @@ public final class Checks {
         };
     }
 
-    /** @param what for the message: {@code partition} */
+    /** @param what the number's name in the error message, such as {@code partition} */
     static long number(String text, String what, long max) {
         try {
             long number = Long.parseLong(text.strip());

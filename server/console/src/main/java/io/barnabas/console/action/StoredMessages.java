@@ -20,7 +20,10 @@ final class StoredMessages {
 
     private final Map<TopicPartition, Long> bytesOfReplicas = new HashMap<>();
 
-    /** @param bytes of its largest replica; 0 if no replica reports its size, or if some messages are only in tiered storage */
+    /**
+     * @param bytes the size of its largest replica; 0 if no replica reports its size, or if some messages are only in
+     *     tiered storage
+     */
     record Log(TopicPartition partition, long start, long end, long bytes) {
         /** An upper limit: compaction and transactions leave gaps between offsets. */
         long messages() {
@@ -32,7 +35,7 @@ final class StoredMessages {
      * A part of the messages.
      *
      * @param bytes an estimate, for all replicas, like the size of a topic
-     * @param unknownPartitions those whose messages could not be counted
+     * @param unknownPartitions the partitions whose messages could not be counted
      */
     record Amount(long messages, long bytes, int unknownPartitions) {
         boolean isNothing() {
@@ -92,7 +95,7 @@ final class StoredMessages {
      * The messages that retention deletes at once, or as soon as the rest of their segment is beyond it too.
      *
      * @param oldestMs the timestamp of the oldest message to keep; 0 keeps all
-     * @param maxBytes for each partition
+     * @param maxBytes the size limit of each partition
      */
     Amount beyond(long oldestMs, long maxBytes) {
         Map<TopicPartition, Long> kept = oldestMs == 0 ? null : offsets.find(logs.keySet(), oldestMs);

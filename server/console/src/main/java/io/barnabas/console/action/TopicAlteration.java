@@ -46,7 +46,7 @@ final class TopicAlteration {
     private final Time time;
 
     /**
-     * @param defaults of topics on this broker
+     * @param defaults returns the default settings of topics on this broker
      * @param brokerId this broker. It changes the settings, because Apache's brokers refuse those for schema validation
      */
     TopicAlteration(

@@ -90,7 +90,7 @@ public final class BrokersPage implements Page {
      * @param moveCount all moves. Only the first ones are shown
      * @param clients connections of this broker
      * @param requests times of this broker
-     * @param slowRequests of this broker
+     * @param slowRequests the slow requests of this broker only
      */
     public record Brokers(
             String sort,

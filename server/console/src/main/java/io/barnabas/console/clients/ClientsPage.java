@@ -104,7 +104,7 @@ public final class ClientsPage implements Page {
     /**
      * The content of the page.
      *
-     * @param address of this page with its parameters
+     * @param address the address of this page with its parameters
      */
     public record Clients(
             String address, Query query, Sorting<ClientLoad> by, ClientList list, Slice<ClientLoad> rows) {}

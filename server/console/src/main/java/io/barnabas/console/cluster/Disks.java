@@ -23,7 +23,7 @@ public final class Disks {
     /**
      * The disk of a log directory.
      *
-     * @param path of the directory
+     * @param path the path of the log directory
      * @param totalBytes -1 if the broker does not tell, as Apache Kafka before 3.3
      * @param usableBytes the free space; -1 like the above
      * @param hasFailed whether the broker does not use it any more

@@ -73,7 +73,8 @@ public final class TopicSettings {
     /**
      * The value that a topic has unless it sets one; empty if there is none.
      *
-     * @param defaults of topics on this broker. The settings that Apache Kafka lacks are not among them, unless they are set
+     * @param defaults the default settings of topics on this broker. The settings that Apache Kafka lacks are not among
+     *     them, unless they are set
      */
     public static String defaultOf(String name, Map<String, String> defaults) {
         return Optional.ofNullable(defaults.get(name))

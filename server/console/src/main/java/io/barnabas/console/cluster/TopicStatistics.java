@@ -41,11 +41,11 @@ public final class TopicStatistics {
     /**
      * The content of a partition, or the sum of several ones.
      *
-     * @param bytes of the largest replica, without its remote segments
-     * @param bytesOfReplicas of all replicas together. Pages call only this "Size"
+     * @param bytes the size of the largest replica, without its remote segments
+     * @param bytesOfReplicas the size of all replicas together. Pages call only this "Size"
      * @param start offset of the first record
      * @param end offset after the last record
-     * @param recordsPerSecond in the last minute, by the time stamps of the records
+     * @param recordsPerSecond the rate in the last minute, by the time stamps of the records
      */
     public record Content(long bytes, long bytesOfReplicas, long start, long end, double recordsPerSecond) {
         /** An upper limit: compaction and transactions leave gaps between offsets. */

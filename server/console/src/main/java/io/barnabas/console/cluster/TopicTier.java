@@ -10,7 +10,8 @@ import java.util.function.ToLongFunction;
 /**
  * The remote part of a tiered topic, as its replicas report it.
  *
- * @param partitions by index: the leader, or a follower if the leader has not responded or runs Apache Kafka
+ * @param partitions one replica for each partition index: the leader, or a follower if the leader has not responded or
+ *     runs Apache Kafka
  */
 public record TopicTier(Map<Integer, TieredReplica> partitions) {
     /** The tiered topics in these responses, by name. */

@@ -42,7 +42,7 @@ public final class ErasuresPage implements Page {
     /**
      * The content of the page.
      *
-     * @param address of this page with its parameters
+     * @param address the address of this page with its parameters
      * @param problem why the erasures are not known; null if they are
      * @param open the oldest open ones
      */

@@ -87,9 +87,10 @@ public final class ClusterGroups {
     /**
      * The groups of the cluster.
      *
-     * @param groups by name
-     * @param silentBrokers that have not told all their groups
-     * @param stoppedBrokers that keep groups which no live broker has. Groups are missing if there are any
+     * @param groups the groups, sorted by name
+     * @param silentBrokers the brokers that have not listed all their groups
+     * @param stoppedBrokers the stopped brokers that keep groups which no live broker has. Groups are missing if there
+     *     are any
      */
     public record Listing(
             List<ListedGroup> groups, Collection<Integer> silentBrokers, Collection<Integer> stoppedBrokers) {}

@@ -22,7 +22,8 @@ public record GroupDescription(String id, String type, String state, List<Member
     /**
      * A member. Its partitions are converted on demand, because a list of groups does not need them.
      *
-     * @param id that it keeps after a restart (static membership), otherwise the one from the coordinator
+     * @param id the id that the member keeps after a restart (static membership), otherwise the one from the
+     *     coordinator
      * @param target the partitions that it will have after the rebalance; empty unless the type is {@code consumer}
      */
     public record Member(

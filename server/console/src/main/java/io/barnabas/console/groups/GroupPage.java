@@ -67,7 +67,8 @@ public final class GroupPage implements Page {
     /**
      * A member of the group.
      *
-     * @param id that it keeps after a restart (static membership), otherwise the one from the coordinator
+     * @param id the id that the member keeps after a restart (static membership), otherwise the one from the
+     *     coordinator
      * @param target the partitions that it will have after the rebalance
      */
     public record MemberRow(String clientId, String host, String id, String partitions, String target, Lag lag) {}
@@ -92,8 +93,8 @@ public final class GroupPage implements Page {
     /**
      * The content of the page.
      *
-     * @param address of this page with its parameters
-     * @param explanation of the state, with advice if nobody reads
+     * @param address the address of this page with its parameters
+     * @param explanation the meaning of the state, with advice if nobody reads
      * @param memberCount can be larger than the number of rows
      * @param settings the most important ones of a share group, if the user may see them
      * @param resetTopics the topics whose offsets can be reset now

@@ -37,7 +37,7 @@ public final class GroupTable {
     /**
      * The groups that read a topic.
      *
-     * @param rows with their lag in this topic
+     * @param rows the groups with their lag in this topic
      * @param problems why groups can be missing, one sentence each
      */
     public record Readers(List<Row> rows, List<String> problems) {}

@@ -45,7 +45,7 @@ public final class GroupsPage implements Page {
     /**
      * The content of the page.
      *
-     * @param address of this page with its parameters
+     * @param address the address of this page with its parameters
      * @param refreshS longer if each refresh reads the offsets of many groups
      * @param problems why groups are missing, one sentence each
      */

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The lag of a group in several partitions.
  *
- * @param value in messages or milliseconds, to sort by; null if it is unknown
+ * @param value the lag in messages or milliseconds, to sort by; null if it is unknown
  */
 public record Lag(Long value, String text) {
     static final Lag UNKNOWN = new Lag(null, "");

@@ -51,7 +51,7 @@ final class TimeLags {
     /**
      * The result of a fetch.
      *
-     * @param timestamp of its first batch with messages; null if it has none
+     * @param timestamp the timestamp of its first batch with messages; null if it has none
      * @param next the offset after the batches that were skipped
      */
     private record Part(Long timestamp, long next, int bytes) {}

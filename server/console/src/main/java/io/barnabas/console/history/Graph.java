@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Values by time, for the template {@code graph}.
  *
  * @param names one for each line of the graph
- * @param points from the oldest to the newest
+ * @param points the points from the oldest to the newest
  */
 public record Graph(Measure measure, List<String> names, List<Point> points) {
     private static final DateTimeFormatter MINUTE =
@@ -24,7 +24,7 @@ public record Graph(Measure measure, List<String> names, List<Point> points) {
     /**
      * The values at one time.
      *
-     * @param values in the order of the names; not a number if unknown
+     * @param values one value for each name, in their order; NaN if unknown
      */
     public record Point(long timeMs, float[] values) {
         static Point unknown(long timeMs, int names) {

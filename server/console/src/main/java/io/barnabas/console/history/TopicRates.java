@@ -34,7 +34,7 @@ final class TopicRates {
     /**
      * The state of a topic.
      *
-     * @param ends by partition
+     * @param ends the end offset of each partition
      * @param rate messages per second before that; not a number if no partition was read before
      */
     private record Reading(long[] ends, long timeNs, double rate) {}

@@ -63,7 +63,7 @@ public final class ConnectorsPage implements Page {
      * The content of the page.
      *
      * @param problem empty if the connectors are known
-     * @param address of the page in its present order
+     * @param address the address of the page in its present order
      */
     public record Connectors(
             boolean hasConnect, String problem, String address, Sorting<ConnectorRow> by, List<ConnectorRow> rows) {}

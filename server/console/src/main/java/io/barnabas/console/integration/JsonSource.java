@@ -12,7 +12,7 @@ public interface JsonSource {
     /**
      * Reads a resource. Blocks for some seconds at most.
      *
-     * @param path with the query, encoded
+     * @param path the encoded path with its query
      * @return the parsed answer, as {@link io.barnabas.common.Json} describes it
      * @throws IOException if the server does not answer or refuses the request. The message is a sentence for the user
      */

@@ -16,7 +16,7 @@ final class RestSource implements JsonSource {
     private final List<RestServer> servers;
     private final RestClient client;
 
-    /** @param name for messages: the schema registry, or Kafka Connect */
+    /** @param name the server's name in messages: the schema registry, or Kafka Connect */
     RestSource(String name, List<RestServer> servers, Optional<TlsConfig> tls) {
         this.name = name;
         this.servers = servers;

@@ -43,7 +43,7 @@ public final class SubjectPage implements Page {
      * @param problem the reason why there is nothing else; empty if there is none
      * @param versions the newest is the first
      * @param previous the version before the one that is shown; null if there is none
-     * @param changes since that version
+     * @param changes the differences from the previous version
      */
     public record Subject(
             String name,

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A record that a search has found, or a note about records that are no data.
  *
- * @param timestamp in ms since 1970; -1 if there is none
+ * @param timestamp the time in ms since 1970; -1 if there is none
  * @param key null for a note
  * @param value null for a note
  * @param note what is special about the record; empty if nothing is
@@ -27,7 +27,7 @@ public record Message(
      * A key or value.
      *
      * @param bytes the first ones. None if there is no key or value
-     * @param size of the whole field; -1 if there is no key or value
+     * @param size the size of the whole field in bytes; -1 if there is no key or value
      */
     public record Field(byte[] bytes, int size) {
         boolean isCut() {

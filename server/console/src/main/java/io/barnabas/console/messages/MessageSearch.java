@@ -67,8 +67,9 @@ public final class MessageSearch {
      *
      * @param messages the newest one is the first if the query says so, otherwise the last
      * @param next positions for the next part. It is empty if everything was searched
-     * @param ends of the partitions when the search began. Those whose leaders have not answered are missing
-     * @param tally of the records that were compared with the filter
+     * @param ends the end offsets of the partitions when the search began. Those whose leaders have not answered are
+     *     missing
+     * @param tally the counts of the records that were compared with the filter
      * @param left the number of offsets that the next parts have
      * @param problems why messages of a partition can be missing, one sentence each
      */

@@ -91,7 +91,7 @@ public final class MessagesPage implements Page {
     /**
      * A message, or a note in its place.
      *
-     * @param address of the page with this message alone
+     * @param address the address of the page with this message alone
      * @param key null for a note
      * @param value null for a note
      */
@@ -110,7 +110,7 @@ public final class MessagesPage implements Page {
      *
      * @param mistakeAt the index of the character in the filter that the problem is about; -1 if there is none
      * @param progress null without a filter
-     * @param next to the next messages in the same direction; null if there are none
+     * @param next the link to the next messages in the same direction; null if there are none
      * @param live null unless the page follows the topic
      */
     public record Messages(

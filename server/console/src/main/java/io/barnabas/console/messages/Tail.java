@@ -36,7 +36,7 @@ final class Tail {
         this.search = search;
     }
 
-    /** @param query for the messages from its positions on, or for the latest ones in the first step */
+    /** @param query asks for the messages from its positions on, or for the latest ones in the first step */
     Step step(MessageSearch.Query query) {
         if (!steps.tryAcquire()) {
             return new Step(

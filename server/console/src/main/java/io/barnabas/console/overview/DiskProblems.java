@@ -13,7 +13,7 @@ import java.util.Map;
 final class DiskProblems {
     private DiskProblems() {}
 
-    /** @param disks by broker */
+    /** @param disks the disks of each broker */
     static List<Problem> find(Map<Integer, List<Disk>> disks, PartitionSurvey survey, Commands commands) {
         List<Problem> problems = new ArrayList<>();
         disks.forEach((broker, all) -> {

@@ -28,7 +28,10 @@ final class EncryptionProblems {
     private final EncryptionClient encryption;
     private final Metrics metrics;
 
-    /** @param metrics of this broker. They count for the whole cluster what the page would have to read from ZooKeeper */
+    /**
+     * @param metrics this broker's metrics. They count for the whole cluster what the page would have to read from
+     *     ZooKeeper
+     */
     EncryptionProblems(EncryptionClient encryption, Metrics metrics) {
         this.encryption = encryption;
         this.metrics = metrics;

@@ -19,8 +19,8 @@ final class GroupProblems {
     private GroupProblems() {}
 
     /**
-     * @param lags of the groups that the user may see, one value per minute
-     * @param isShareGroup is asked only for groups with a problem
+     * @param lags the lags of the groups that the user may see, one value per minute
+     * @param isShareGroup called only for groups with a problem
      */
     static List<Problem> find(Graph lags, Predicate<String> isShareGroup, Commands commands) {
         List<Problem> problems = new ArrayList<>();

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * The content of the first page. Its lists are short, whatever the size of the cluster.
  *
  * @param problems the worst ones first
- * @param disks by broker, without those that do not answer
+ * @param disks the disks of each broker that answers
  * @param sort the column by which the brokers are sorted
  */
 public record Overview(

@@ -29,7 +29,7 @@ public record Commands(String server, boolean isSecured) {
     /**
      * A command that is sent to the cluster.
      *
-     * @param tool without its folder and ending, such as {@code kafka-topics}
+     * @param tool the script's name without its folder and ending, such as {@code kafka-topics}
      */
     public String of(String tool, String arguments) {
         String settings =

@@ -57,7 +57,7 @@ public final class Format {
     /**
      * A point in time for people, in UTC: {@code 2026-01-31 08:15:00.123}.
      *
-     * @param ms since 1970
+     * @param ms the time in ms since 1970
      */
     public static String time(long ms) {
         return TIME.format(Instant.ofEpochMilli(ms));
@@ -66,7 +66,7 @@ public final class Format {
     /**
      * A point in time for the attribute {@code datetime}: {@code 2026-01-31T08:15:00.123Z}.
      *
-     * @param ms since 1970
+     * @param ms the time in ms since 1970
      */
     public static String iso(long ms) {
         return Instant.ofEpochMilli(ms).toString();

@@ -10,7 +10,6 @@ import java.util.Set;
 /**
  * The data for the layout around the content of every page.
  *
- * @param title of the page
  * @param section the entry of the sidebar that the page belongs to
  * @param user the user who views the page
  * @param brokerId the broker that has made it

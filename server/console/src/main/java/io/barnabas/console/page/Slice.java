@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 /**
  * One page of a long list (pagination).
  *
- * @param range for example {@code 101 to 200 of 1,234}
+ * @param range a text such as {@code 101 to 200 of 1,234}
  * @param previous address of the part before; null if this is the first one
  * @param next address of the part after; null if this is the last one
  */

@@ -28,7 +28,7 @@ public final class Sorting<T> {
     /**
      * Creates it without columns.
      *
-     * @param value of the parameter. One that names no column leaves the list as it is
+     * @param value the value of the parameter. One that names no column leaves the list as it is
      * @param address returns the address of the list's first page with this value of the parameter
      */
     public Sorting(String value, UnaryOperator<String> address) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * A table that can be searched, and sorted by every column. Cells are made when they are needed, because there can be 100,000 rows.
  *
- * @param rows in their usual order
+ * @param rows the rows in their usual order
  * @param actions the links that change a row
  */
 public record Listing<T>(List<Column<T>> columns, List<T> rows, Function<T, List<Link>> actions) {
@@ -22,7 +22,7 @@ public record Listing<T>(List<Column<T>> columns, List<T> rows, Function<T, List
      * A column.
      *
      * @param name its value of the parameter {@code sort}
-     * @param amount by which it is sorted; null for a column of texts
+     * @param amount returns the number by which a row is sorted; null for a column of texts
      */
     public record Column<T>(String name, String title, Function<T, Cell> cell, Function<T, Double> amount) {
         static <T> Column<T> of(String name, String title, Function<T, Cell> cell) {

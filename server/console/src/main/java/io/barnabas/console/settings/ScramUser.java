@@ -13,7 +13,7 @@ import java.util.Map;
 /**
  * A user with SCRAM credentials.
  *
- * @param iterations of its credentials. It is empty if one of them is damaged
+ * @param iterations the iterations of each of the user's credentials; empty if one of them is damaged
  */
 public record ScramUser(String name, Map<ScramMechanism, Integer> iterations) {
     /**

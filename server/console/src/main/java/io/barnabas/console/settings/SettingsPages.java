@@ -57,7 +57,7 @@ public final class SettingsPages {
      *
      * @param request its parameters fill the forms
      * @param brokers the running ones, of which {@code broker} is selected
-     * @param mechanisms those that a listener offers
+     * @param mechanisms the mechanisms that a listener offers
      * @param mayChange whether the user has the permission for the actions
      * @param list null if there is a problem
      */

@@ -17,10 +17,10 @@ public record ConsumersTab(GroupTable groups, History history) implements TopicP
     /**
      * The content of the page.
      *
-     * @param address of this page with its parameters
+     * @param address the address of this page with its parameters
      * @param problems why groups can be missing, one sentence each
-     * @param rows with their lag in this topic
-     * @param lags of these groups, in all their topics
+     * @param rows the groups with their lag in this topic
+     * @param lags the lags of these groups, in all their topics
      */
     public record Consumers(String address, List<String> problems, Sorting<Row> by, List<Row> rows, Graph lags) {}
 

@@ -43,7 +43,7 @@ public final class PartitionsTab implements TopicPage.Reader {
     private final ListenerConfig listeners;
     private final int brokerId;
 
-    /** @param listeners of this broker, for commands */
+    /** @param listeners this broker's listeners, for commands */
     PartitionsTab(
             Supplier<MetadataImage> metadata,
             TopicStatistics statistics,
@@ -91,7 +91,7 @@ public final class PartitionsTab implements TopicPage.Reader {
     /**
      * The content of the page.
      *
-     * @param address of this page with its parameters
+     * @param address the address of this page with its parameters
      * @param tier null unless the topic is known to be tiered
      * @param total the sum of the {@code counted} partitions whose content is known; null if there are none
      * @param retention null if the user may not see the settings

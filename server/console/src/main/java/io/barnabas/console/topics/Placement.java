@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * The picture of the brokers that hold and lead the partitions of a topic. It has a row for each broker, with a mark for each replica.
  *
- * @param brokers those with a replica, by id
+ * @param brokers the brokers with a replica, by id
  * @param drawn the number of partitions that have marks
  * @param isDense whether there are so many marks that they are small, have no numbers, and are grouped by their state
  */
@@ -53,11 +53,12 @@ public record Placement(List<Broker> brokers, int drawn, boolean isDense) {
      * A row.
      *
      * @param rack empty if it has none, or is stopped
-     * @param replicas of all partitions, also of those that are not drawn. The same holds for {@code leaders}
+     * @param replicas the number of its replicas in all partitions, also in those that are not drawn. The same holds
+     *     for {@code leaders}
      */
     public record Broker(int id, boolean isRunning, String rack, int replicas, int leaders, List<Mark> marks) {}
 
-    /** @param partitions of which the first {@value #MAX_DRAWN} are drawn */
+    /** @param partitions the partitions, of which the first {@value #MAX_DRAWN} are drawn */
     static Placement of(List<PartitionImage> partitions, MetadataImage image) {
         Map<Integer, List<PartitionImage>> held = new TreeMap<>();
         for (PartitionImage partition : partitions) {

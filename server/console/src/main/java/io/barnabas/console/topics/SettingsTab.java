@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /**
  * All settings of a topic, with their defaults.
  *
- * @param defaults of topics on this broker
+ * @param defaults returns the default settings of topics on this broker
  */
 public record SettingsTab(TopicSettings settings, Supplier<Map<String, String>> defaults) implements TopicPage.Reader {
     /** A setting, with its default as text. */

@@ -72,7 +72,7 @@ public final class TopicsPage implements Page {
     /**
      * The content of the page.
      *
-     * @param address of this page with its parameters
+     * @param address the address of this page with its parameters
      * @param found the number of topics that match the search
      * @param troubled the number of those that need attention
      */

@@ -18,7 +18,7 @@ import java.util.List;
 /**
  * A request for one of the routes.
  *
- * @param context of all subjects without one; null unless the path begins with {@code /contexts/NAME}
+ * @param context the context of all subjects without one; null unless the path begins with {@code /contexts/NAME}
  * @param arguments the parts of the path that differ between requests for the same route
  */
 record Call(Request request, String context, List<String> arguments) {

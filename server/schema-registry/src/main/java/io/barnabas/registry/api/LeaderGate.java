@@ -46,7 +46,7 @@ final class LeaderGate {
      * Creates a gate that has no HTTP client yet.
      *
      * @param election returns the leader, or waits for one at most for a time in ms
-     * @param tls for connections to a leader with https; null for the certificates that the JVM trusts
+     * @param tls the TLS context for connections to a leader with https; null for the certificates that the JVM trusts
      */
     LeaderGate(LongFunction<Optional<Leader>> election, Store store, TlsContext tls) {
         this.election = election;

@@ -44,7 +44,7 @@ final class Router {
     /**
      * Adds a route.
      *
-     * @param path with an asterisk for each argument. The first route that fits is taken.
+     * @param path the path with an asterisk for each argument. The first route that fits is taken.
      */
     void add(String method, String path, Handler handler) {
         routes.add(new Route(method, segments(path), handler));

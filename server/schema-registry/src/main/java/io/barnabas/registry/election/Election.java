@@ -46,7 +46,7 @@ public final class Election implements AutoCloseable {
     /**
      * Joins the election, and starts its thread.
      *
-     * @param clientSettings of Kafka clients
+     * @param clientSettings the settings of its Kafka clients
      */
     public Election(Map<String, String> clientSettings, String groupId, Identity self) {
         Map<String, Object> values = ConfigDef.of(

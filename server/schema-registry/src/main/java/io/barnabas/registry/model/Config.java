@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The settings that apply to a subject.
  *
- * @param fields as in records and answers; they include a valid level
+ * @param fields the JSON fields as in records and answers; they include a valid level
  */
 public record Config(ObjectNode fields) {
     public static final String LEVEL = "compatibilityLevel";

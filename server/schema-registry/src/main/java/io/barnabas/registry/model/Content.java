@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * The parts that make a schema differ from others. In a context, equal contents have the same id.
  *
- * @param type such as {@code AVRO}; a name, because another registry may have stored types that this one does not know
+ * @param type the schema type, such as {@code AVRO}; a name, because another registry may have stored types that this
+ *     one does not know
  * @param references the versions that it uses directly
  */
 public record Content(String type, String text, List<SchemaReference> references, Contract contract) {

@@ -14,8 +14,9 @@ import java.util.TreeSet;
  * The metadata and the rules that make a schema a data contract. Both parts are in a normal form, without nulls and empty lists, so that
  * contracts with the same meaning are equal. They must not be changed.
  *
- * @param metadata has {@code tags}, {@code properties} and {@code sensitive}; null if it is not given
- * @param ruleSet has lists of rules, such as {@code domainRules}, which clients execute; null if it is not given
+ * @param metadata an object with {@code tags}, {@code properties} and {@code sensitive}; null if it is not given
+ * @param ruleSet an object with lists of rules, such as {@code domainRules}, which clients execute; null if it is not
+ *     given
  */
 public record Contract(ObjectNode metadata, ObjectNode ruleSet) {
     public static final Contract NONE = new Contract(null, null);

@@ -53,7 +53,7 @@ public final class RegistryState {
     /**
      * Sets the configuration of a subject, a context or the registry.
      *
-     * @param config as in the record; null to remove it
+     * @param config the configuration as in the record; null to remove it
      */
     public void setConfig(Subject scope, ObjectNode config) {
         set(configs, scope, config);

@@ -6,11 +6,11 @@ import java.util.UUID;
 /**
  * A version of a subject.
  *
- * @param version from 1
+ * @param version the version's number, from 1
  * @param id names the content in its context; records contain it
  * @param guid names the content in all contexts and registries; records can contain it instead. Null to derive it
  * @param isDeleted whether it is hidden but can still be read by its id
- * @param otherFields of the record, which newer registries may have written; null if there are none
+ * @param otherFields further fields of the record, which newer registries may have written; null if there are none
  */
 public record SchemaVersion(
         Subject subject, int version, int id, UUID guid, Content content, boolean isDeleted, ObjectNode otherFields) {

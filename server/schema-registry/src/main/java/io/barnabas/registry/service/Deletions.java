@@ -19,7 +19,7 @@ public final class Deletions {
     /**
      * Deletes a version.
      *
-     * @param version from 1, or {@link Schemas#LATEST}
+     * @param version a number from 1, or {@link Schemas#LATEST}
      * @param permanently only possible after it has been marked
      * @return the version's number
      * @throws RegistryException if the subject is read-only, or the version is missing, referenced, or in the wrong state for this kind of

@@ -8,7 +8,8 @@ import io.barnabas.registry.model.Subject;
 /**
  * A requested schema, completed from the present state of its subject.
  *
- * @param content with numbers in its references, with its tags, and with the contract that a new version would get
+ * @param content the schema with numbers in its references, with its tags, and with the contract that a new version
+ *     would get
  * @param sent the contract of the request
  * @param normalize whether the request or the configuration asks for normalization
  */

@@ -37,7 +37,7 @@ final class Matches {
     /**
      * Hashes of the forms of a text.
      *
-     * @param resolved with its references written out; null unless it is Avro
+     * @param resolved the hash of the text with its references written out; null unless it is Avro
      * @param resolvedNormalized the same, normalized; null unless it is Avro with references
      * @param mayBeReordered whether its registry may have sorted it, for normalization or unasked as Karapace does
      */

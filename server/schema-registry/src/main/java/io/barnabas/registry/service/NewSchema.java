@@ -8,7 +8,8 @@ import java.util.Set;
 /**
  * A schema as a client sends it.
  *
- * @param content without a text, it means the latest schema of the subject. So does the version -1 in a reference
+ * @param content the schema. Without a text, it means the latest schema of the subject. So does the version -1 in a
+ *     reference
  * @param id the id that it must have; -1 for any
  * @param version the version that it must have; 0 for any, and -1 for the latest
  * @param normalize whether the request asks for normalization

@@ -29,7 +29,7 @@ public final class Schemas {
     /**
      * A version of a subject.
      *
-     * @param version from 1, or {@link #LATEST}
+     * @param version a number from 1, or {@link #LATEST}
      * @throws RegistryException if there is none
      */
     public SchemaVersion version(Subject subject, int version, boolean includeDeleted) {

@@ -110,7 +110,7 @@ public final class Settings {
     /**
      * Changes a configuration. Fields that the request does not have stay as they are, and a null removes one.
      *
-     * @param request in the format of the REST API
+     * @param request the changes in the format of the REST API
      * @return its fields that are settings. Confluent's registry also drops the others without an error
      * @throws RegistryException if a value is invalid, or the scope is read-only
      */

@@ -33,7 +33,7 @@ final class LeaderClient implements AutoCloseable {
     /**
      * Creates a client for one partition.
      *
-     * @param settings of a Kafka client
+     * @param settings the settings of a Kafka client
      */
     LeaderClient(Map<String, String> settings, TopicPartition partition, String clientId) {
         Map<String, Object> values = ConfigDef.of(

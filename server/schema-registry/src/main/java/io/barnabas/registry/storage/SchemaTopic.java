@@ -32,7 +32,7 @@ public final class SchemaTopic {
     /**
      * Creates an instance for one topic, without sending a request.
      *
-     * @param replicationFactor of a new topic, if there are as many brokers
+     * @param replicationFactor the number of replicas of a new topic, if there are as many brokers
      */
     public SchemaTopic(Admin admin, String name, int replicationFactor) {
         this.admin = admin;

@@ -49,7 +49,7 @@ public final class Store implements AutoCloseable {
     /**
      * Begins to read the topic.
      *
-     * @param clientSettings of Kafka clients
+     * @param clientSettings the settings of its Kafka clients
      * @param timeoutMs how long a change may take
      */
     public Store(Map<String, String> clientSettings, String topic, long timeoutMs) {

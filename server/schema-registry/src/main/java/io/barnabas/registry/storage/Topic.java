@@ -25,7 +25,7 @@ interface Topic extends AutoCloseable {
     /**
      * Appends records, and waits until they have been read.
      *
-     * @param position at which the records were decided
+     * @param position the position at which the records were decided
      * @return false if another registry has written since then
      * @throws io.barnabas.clients.errors.TimeoutException if it is unknown whether the records were or will be written
      * @throws io.barnabas.common.protocol.ApiException if they cannot be written

@@ -40,8 +40,8 @@ public final class BatchCleaner {
     /**
      * Creates the cleaner for one pass over the batches.
      *
-     * @param map built from the log's dirty part
-     * @param transactions for this pass only; contains the aborted transactions of the range
+     * @param map the offset map that was built from the log's dirty part
+     * @param transactions a tracker for this pass only, which contains the aborted transactions of the range
      * @param lastRecords the last of every active producer, by its id
      * @param buffers the buffers for decompression
      */

@@ -37,7 +37,7 @@ public final class NeededBatches {
     /**
      * Creates the state for both passes over one segment.
      *
-     * @param stableOffset at most the last stable offset, and the same on all replicas if possible
+     * @param stableOffset an offset at or below the last stable offset, and the same on all replicas if possible
      */
     public NeededBatches(long stableOffset) {
         this.stableOffset = stableOffset;

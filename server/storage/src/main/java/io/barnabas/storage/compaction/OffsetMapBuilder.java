@@ -22,7 +22,8 @@ public final class OffsetMapBuilder {
      *
      * @param map empty
      * @param startOffset the first dirty offset; of the batch that holds it, records below do not count
-     * @param transactions for this pass only; contains the aborted transactions from the start offset on
+     * @param transactions a tracker for this pass only, which contains the aborted transactions from the start offset
+     *     on
      * @param buffers the buffers for decompression
      */
     public OffsetMapBuilder(

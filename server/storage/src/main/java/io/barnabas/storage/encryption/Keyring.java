@@ -308,7 +308,7 @@ public final class Keyring {
     /**
      * Calls the master key, or fails at once during the backoff after a slow failure.
      *
-     * @param name of the master key; empty for the newest
+     * @param name the name of the master key; empty for the newest
      */
     private <T> T call(String name, Function<MasterKey, T> call) {
         String need = name.isEmpty() ? "" : "It needs the master key " + name + ". ";

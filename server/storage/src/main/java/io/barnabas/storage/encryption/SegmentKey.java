@@ -78,8 +78,8 @@ public final class SegmentKey {
     /**
      * Reads the header.
      *
-     * @param name of the file, for the message
-     * @param topicKey that of the file's directory, if there is one
+     * @param name the file's path, for the error message
+     * @param topicKey the key of the file's directory, if there is one
      * @return null if the file is not encrypted
      * @throws KeyUnavailableException if it is, but not with this key
      */

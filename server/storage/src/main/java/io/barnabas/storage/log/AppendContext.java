@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The conditions of a leader's append that do not depend on its records.
  *
- * @param origin who wrote the records
- * @param guard from {@link UnifiedLog#startVerification}, for records that begin a transaction which its coordinator has
- *     verified since, or {@link VerificationGuard#ALREADY_OPEN}; null where verification is switched off
+ * @param origin the writer of the records
+ * @param guard the result of {@link UnifiedLog#startVerification}, for records that begin a transaction which its
+ *     coordinator has verified since, or {@link VerificationGuard#ALREADY_OPEN}; null where verification is switched
+ *     off
  * @param afterTakeover true while an unknown producer must begin with sequence number 0, because its earlier batches
  *     may still be on their way from the previous leader
  */

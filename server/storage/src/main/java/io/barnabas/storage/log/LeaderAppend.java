@@ -19,7 +19,7 @@ public final class LeaderAppend {
      * Creates an append that has no result yet.
      *
      * @param records the batch; its base offset and leader epoch are written into these bytes
-     * @param context who wrote it: it decides what is checked
+     * @param context the origin of the batch, which decides what is checked
      * @param needsAllReplicas whether it is refused when too few replicas are in sync (acks=all)
      */
     public LeaderAppend(MemoryRecords records, AppendContext context, boolean needsAllReplicas) {

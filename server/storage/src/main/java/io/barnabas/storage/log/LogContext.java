@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The services and settings that a log needs.
  *
- * @param topicPartition whose log it is
  * @param logDir the directory its own directory lies in
  * @param scheduler runs what may wait: forcing a rolled segment to the device, deleting files
  * @param time the broker's clock

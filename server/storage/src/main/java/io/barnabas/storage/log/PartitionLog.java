@@ -32,7 +32,7 @@ public interface PartitionLog {
     /**
      * Appends batches, giving them offsets and this leader epoch.
      *
-     * @param context who wrote them: it decides what is checked
+     * @param context the origin of the records, which decides what is checked
      * @throws io.barnabas.common.protocol.ApiException when the records are refused; nothing is appended then
      */
     LogAppendInfo appendAsLeader(MemoryRecords records, int leaderEpoch, AppendContext context);
@@ -222,7 +222,7 @@ public interface PartitionLog {
     /**
      * Begins to verify that a producer may begin a transaction here (KIP-890).
      *
-     * @param sequence of the first record to write, -1 for a coordinator's
+     * @param sequence the sequence number of the first record to write; -1 for a coordinator's
      * @return the guard that the append must pass after the coordinator has confirmed; null if the transaction is
      *     already open here
      */

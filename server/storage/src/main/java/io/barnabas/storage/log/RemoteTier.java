@@ -14,7 +14,7 @@ public interface RemoteTier {
     /**
      * Reads like {@link PartitionLog#tryRead}. The end of a download is reported with {@link TieredLog#notifyReaders}.
      *
-     * @param offset below the local start offset, and below the limit of the isolation
+     * @param offset an offset below the local start offset, and below the limit of the isolation
      * @throws io.barnabas.common.protocol.ApiException never with OFFSET_OUT_OF_RANGE, after which consumers would skip records
      */
     FetchDataInfo tryRead(

@@ -24,7 +24,7 @@ final class RollMarks {
     /**
      * Finds the marks among the files of a log.
      *
-     * @param names of the files in the log's directory
+     * @param names the names of the files in the log's directory
      */
     RollMarks(List<String> names) {
         for (String name : names) {

@@ -43,7 +43,7 @@ final class SegmentDeleter {
     /**
      * Schedules the deletion of segments whose files are marked already.
      *
-     * @param withSnapshots those of them whose producer snapshots go too
+     * @param withSnapshots the segments among them whose producer snapshots go too
      */
     void deleteMarked(List<LogSegment> gone, List<LogSegment> withSnapshots) throws IOException {
         List<Path> snapshots = new ArrayList<>();

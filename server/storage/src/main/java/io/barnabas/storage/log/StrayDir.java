@@ -7,8 +7,8 @@ import java.nio.file.Path;
 /**
  * A directory with a log, or the tail of one, that was set aside for the operator.
  *
- * @param partition from the directory's name, in which a very long topic name is cut short
- * @param bytes of all its files
+ * @param partition the partition according to the directory's name, in which a very long topic name is cut short
+ * @param bytes the size of all its files
  */
 public record StrayDir(TopicPartition partition, Path path, long bytes) {
     /** Whether it may be of this partition. Several very long topic names can have the same beginning. */

@@ -38,7 +38,7 @@ public final class TxnIndexChecksums {
     /**
      * Reads the transaction indexes, and returns the segments whose index is damaged.
      *
-     * @param names of the files in the directory
+     * @param names the names of the files in the directory
      */
     List<LogSegment> load(Path directory, List<String> names) throws IOException {
         Map<Long, Checksum> expected = new HashMap<>();

@@ -18,7 +18,7 @@ final class LogConfigs {
     /**
      * Creates the configuration without any overrides yet.
      *
-     * @param views of the logs that follow changes
+     * @param views live views of the logs that follow changes
      */
     LogConfigs(LogConfig defaults, List<Collection<UnifiedLog>> views) {
         this.defaults = defaults;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path absolute
  * @param mayHaveLost whether it was not shut down cleanly, is new, or lacks logs that it had then
- * @param brokerEpoch of the broker that shut it down cleanly; -1 if that is unknown
+ * @param brokerEpoch the epoch of the broker that shut it down cleanly; -1 if that is unknown
  * @param intact the partitions that it has, if it was shut down cleanly
  * @param found the partitions that it has; null if it is offline
  * @param run the id of this process's use of the directory; null if a kill cannot be told from a power cut here

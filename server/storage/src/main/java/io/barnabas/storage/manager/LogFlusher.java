@@ -32,7 +32,7 @@ final class LogFlusher {
     /**
      * Creates a flusher with this limit.
      *
-     * @param maxUnflushedBytes of one log directory
+     * @param maxUnflushedBytes the limit for one log directory
      */
     LogFlusher(LogDir dir, long maxUnflushedBytes, LogEnvironment.Pools pools) {
         this.thread = pools.create("log-flusher-" + dir, 1);

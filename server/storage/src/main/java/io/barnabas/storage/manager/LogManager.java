@@ -576,7 +576,7 @@ public final class LogManager implements AutoCloseable {
     /**
      * Flushes and closes all logs, and records the clean shutdown.
      *
-     * @param brokerEpoch of the last registration; -1 keeps the one of the previous clean shutdown
+     * @param brokerEpoch the epoch of the last registration; -1 keeps the one of the previous clean shutdown
      */
     public synchronized void shutdown(long brokerEpoch) {
         if (isShutDown) {

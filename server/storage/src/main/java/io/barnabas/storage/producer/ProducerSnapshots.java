@@ -37,7 +37,7 @@ public final class ProducerSnapshots {
     /**
      * Creates the list of a directory's snapshots without reading them.
      *
-     * @param offsets of the snapshots that are in the directory
+     * @param offsets the offsets of the snapshots that are in the directory
      */
     public ProducerSnapshots(Path directory, Collection<Long> offsets) {
         this.directory = directory;

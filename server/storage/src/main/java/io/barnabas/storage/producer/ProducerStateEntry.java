@@ -61,7 +61,7 @@ public final class ProducerStateEntry {
     /**
      * Creates an entry without batches.
      *
-     * @param lastTimestamp in ms
+     * @param lastTimestamp a time in ms since 1970
      * @param currentTxnFirstOffset where the open transaction begins, or -1
      */
     ProducerStateEntry(

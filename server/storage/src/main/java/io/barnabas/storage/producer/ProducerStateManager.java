@@ -64,7 +64,7 @@ public final class ProducerStateManager {
      * Begins to verify that a producer may write here within its transaction (KIP-890), or continues a running
      * verification.
      *
-     * @param sequence of the first record to write, -1 for a coordinator's
+     * @param sequence the sequence number of the first record to write; -1 for a coordinator's
      * @return the guard that the append must pass after the coordinator has confirmed; null if the producer's
      *     transaction is open here, and no verification is necessary
      */

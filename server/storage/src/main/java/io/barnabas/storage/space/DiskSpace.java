@@ -36,7 +36,7 @@ public final class DiskSpace {
     /**
      * Creates the tracker without checking the volume.
      *
-     * @param directory for the log
+     * @param directory the directory's name in log lines
      * @param reserve free bytes to keep; 0 to continue until the volume is full
      */
     public DiskSpace(String directory, Volume volume, long reserve, Time time) {

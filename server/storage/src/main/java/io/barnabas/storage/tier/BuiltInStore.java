@@ -259,7 +259,7 @@ public final class BuiltInStore implements RemoteStore, Closeable {
     /**
      * Downloads both objects of a segment, and checks all their bytes.
      *
-     * @return as {@link #describe}
+     * @return the same as {@link #describe}
      * @throws NoSuchFileException if an object is missing
      * @throws DamagedObjectException if an object is damaged
      */

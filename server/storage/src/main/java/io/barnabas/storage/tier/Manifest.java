@@ -20,7 +20,7 @@ import java.util.List;
  * int32     CRC-32C of all bytes before
  * </pre>
  *
- * @param indexes in the order of {@link #INDEXES}
+ * @param indexes the checksums of the indexes, in the order of {@link #INDEXES}
  */
 record Manifest(RemoteSegment segment, Checksums log, List<Checksums> indexes, int sizeBytes) {
     static final List<Index> INDEXES =

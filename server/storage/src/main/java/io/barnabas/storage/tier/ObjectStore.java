@@ -28,7 +28,7 @@ public interface ObjectStore extends Closeable {
     /**
      * Opens a range of an object. The stream is shorter if the object ends within the range. The caller closes it.
      *
-     * @param length in bytes, at least 1
+     * @param length the number of bytes, at least 1
      * @throws NoSuchFileException if the object does not exist
      */
     InputStream get(String key, long position, long length) throws IOException;

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id random, and new for each attempt
  * @param endOffset inclusive: the base offset of the next segment, minus 1
- * @param maxTimestampMs of its newest record
+ * @param maxTimestampMs the timestamp of its newest record
  * @param brokerId the broker that has written the last change
  * @param eventTimestampMs the time of the last change
  * @param epochs the leader epochs of its offsets, oldest first. The first one starts at {@code startOffset}
- * @param sizeBytes of its {@code .log} file
+ * @param sizeBytes the size of its {@code .log} file
  * @param customMetadata what the store has returned for the copy; null for nothing. Read it through a duplicate
  * @param txnIndexEmpty whether it has no aborted transactions (KIP-1058); null if unknown. Apache Kafka never writes false
  */

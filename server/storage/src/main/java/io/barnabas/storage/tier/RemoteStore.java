@@ -27,8 +27,8 @@ public interface RemoteStore {
     /**
      * Opens a range of the segment's records. The caller closes the stream.
      *
-     * @param position in the {@code .log} file
-     * @param length in bytes, at least 1. The range ends within {@link RemoteSegment#sizeBytes}
+     * @param position the byte position in the {@code .log} file
+     * @param length the number of bytes, at least 1. The range ends within {@link RemoteSegment#sizeBytes}
      */
     InputStream readLog(RemoteSegment segment, int position, int length) throws IOException;
 

@@ -22,7 +22,7 @@ public final class ProduceRequestRecords {
      * Checks the records of one partition: from version 3 on exactly one batch, of magic 2, of a codec that the version
      * has. Some old clients send other formats than their version is for, so these are not checked here.
      *
-     * @param version of the produce request
+     * @param version the version of the Produce request
      * @return the batch; below version 3 the first message, if there is one
      * @throws ApiException INVALID_RECORD, UNSUPPORTED_COMPRESSION_TYPE or CORRUPT_MESSAGE
      */

@@ -8,7 +8,7 @@ public interface ClusterRuntime extends AutoCloseable {
      * Starts ZooKeeper and all brokers.
      *
      * @param brokers their number; the ids begin at 0
-     * @param settings as in server.properties, for every broker
+     * @param settings the settings of every broker, as in server.properties
      * @throws IllegalArgumentException if a setting is invalid
      * @throws IllegalStateException if a broker does not start
      */

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 record Source(String module, String className) {
     static final Pattern PATH = Pattern.compile("(.+)/src/main/java/([\\w/]+)\\.java");
 
-    /** @param path relative to the top folder. It must match {@link #PATH} */
+    /** @param path the path relative to the top folder. It must match {@link #PATH} */
     static Source of(String path) {
         Matcher parts = PATH.matcher(path);
         if (!parts.matches()) {

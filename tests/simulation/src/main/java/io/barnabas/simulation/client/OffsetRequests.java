@@ -75,7 +75,7 @@ final class OffsetRequests {
     }
 
     /**
-     * @param sender with a null member id and epoch -1 for a classic member
+     * @param sender the member that asks; a classic member has a null member id and epoch -1
      * @param isCurrent whether the member still wants the response when it arrives
      * @param then gets the first error or NONE, and where to go on reading
      */

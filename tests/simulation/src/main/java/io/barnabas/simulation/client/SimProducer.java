@@ -87,7 +87,7 @@ public final class SimProducer extends SimClient {
      * Reports each write that fails.
      *
      * @param newAcks 0, 1, or -1 for all. Only the last is idempotent
-     * @param timeoutMs as request.timeout.ms
+     * @param timeoutMs the value of request.timeout.ms
      */
     public void expectNoFailure(int newAcks, int timeoutMs, Consumer<String> listener) {
         acks = (short) newAcks;

@@ -11,7 +11,7 @@ public interface TierWitness {
     /**
      * ListOffsets was answered without an error.
      *
-     * @param timestamp as in the request: a time, or a negative code
+     * @param timestamp the request's timestamp: a time, or a negative code
      * @param knownEnd the end of the records that the client had read before its request
      */
     void onListed(TopicPartition partition, long timestamp, long offset, long knownEnd);

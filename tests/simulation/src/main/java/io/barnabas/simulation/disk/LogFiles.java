@@ -62,7 +62,7 @@ public final class LogFiles {
         }
     }
 
-    /** @param volumes by the path of their log directory */
+    /** @param volumes the volumes by the path of their log directory */
     LogFiles(TopicPartition topicPartition, Map<String, SimVolume> volumes, boolean isTiered) {
         this.isTiered = isTiered;
         this.topicPartition = topicPartition;

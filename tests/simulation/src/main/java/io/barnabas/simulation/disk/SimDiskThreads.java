@@ -45,7 +45,7 @@ public final class SimDiskThreads implements Executor {
         this.thread = thread;
     }
 
-    /** @param delayMs of each task from now on; 0 for healthy disks */
+    /** @param delayMs the delay of each task from now on; 0 for healthy disks */
     public void slowDown(int delayMs) {
         this.delayMs = delayMs;
     }

@@ -154,7 +154,7 @@ public final class ConsumerGroups extends Invariant {
      * Describes why a group has not settled. It must be stable with exactly these members, and each partition that they subscribe
      * to must be held by a subscriber.
      *
-     * @param subscriptions by the name of the client
+     * @param subscriptions the subscription of each client, by its name
      */
     public List<String> unsettled(String id, Map<String, Predicate<String>> subscriptions) {
         StoredGroup group = group(id);

@@ -33,7 +33,7 @@ public final class EncryptionRules {
     private final Set<Inode> marked = new HashSet<>();
     private final Map<String, Integer> counts = new TreeMap<>();
 
-    /** @param end of everything that was ever written behind a header */
+    /** @param end the end of everything that was ever written behind a header */
     private record Use(Inode file, long end) {}
 
     /** @param isAlwaysEncrypted selects the topics that are encrypted from their creation to the end */

@@ -39,7 +39,7 @@ public final class Histories {
     private int forgiven;
     private boolean apacheControls;
 
-    /** @param settings those of all brokers */
+    /** @param settings the settings of all brokers */
     public Histories(List<SimBroker> brokers, InMemoryMetadataServer store, Map<String, String> settings) {
         this.brokers = brokers;
         this.store = store;

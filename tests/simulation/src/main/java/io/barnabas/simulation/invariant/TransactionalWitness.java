@@ -23,7 +23,7 @@ public final class TransactionalWitness implements TransactionWitness {
     private final ClientWitness clients;
     private final Map<String, Integer> claims = new HashMap<>();
 
-    /** @param clients is notified of the offsets that transactions commit */
+    /** @param clients notified of the offsets that transactions commit */
     public TransactionalWitness(Transactions transactions, ClientWitness clients, EventQueue queue) {
         this.transactions = transactions;
         this.clients = clients;

@@ -7,7 +7,6 @@ import java.util.List;
 /**
  * The partitions that the group leader assigns to one member.
  *
- * @param partitions to read
  * @param userData the assignor's own, or null
  */
 public record Assignment(List<TopicPartition> partitions, ByteBuffer userData) {}

@@ -39,7 +39,7 @@ final class Claims {
     /**
      * Settles the claims to partitions that exist.
      *
-     * @param memberData by member, in the order in which they are processed
+     * @param memberData the data of each member, in the order in which the members are processed
      */
     static Claims of(
             Map<String, Integer> partitionsPerTopic,

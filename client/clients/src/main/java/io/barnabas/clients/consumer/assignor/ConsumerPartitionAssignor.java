@@ -27,7 +27,7 @@ public interface ConsumerPartitionAssignor {
      * Computes the assignment on the group leader.
      *
      * @param partitionsPerTopic how many partitions each topic has; topics that do not exist are absent
-     * @param subscriptions by member id
+     * @param subscriptions the subscription of each member, by member id
      * @return what each member reads, in Kafka's order; an entry for every member
      */
     Map<String, List<TopicPartition>> assign(

@@ -11,9 +11,9 @@ import java.util.Optional;
  * @param topics the subscribed topics
  * @param userData the assignor's own, or null
  * @param ownedPartitions what it reads now (KIP-429)
- * @param generationId of the current assignment; -1 if there is none
+ * @param generationId the generation of the current assignment; -1 if there is none
  * @param rackId where it is (KIP-881), or null
- * @param groupInstanceId of a static member; not part of the bytes
+ * @param groupInstanceId the id of a static member; not part of the bytes
  */
 public record Subscription(
         List<String> topics,

@@ -3,8 +3,8 @@ package io.barnabas.clients.consumer.group;
 /**
  * A member's view of one generation of its group.
  *
- * @param id counted by the coordinator, -1 for none
- * @param memberId given by the coordinator, empty for none
+ * @param id the generation's number from the coordinator; -1 for none
+ * @param memberId the id from the coordinator; empty for none
  * @param protocolName the assignor the group has agreed on, null before that
  */
 public record Generation(int id, String memberId, String protocolName) {

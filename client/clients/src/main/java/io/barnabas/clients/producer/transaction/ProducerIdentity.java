@@ -3,7 +3,7 @@ package io.barnabas.clients.producer.transaction;
 /**
  * A producer id and epoch, with which brokers recognise duplicates (KIP-98).
  *
- * @param id given by a broker
+ * @param id the producer id that a broker has assigned
  * @param epoch incremented when the numbering of a partition restarts or another producer takes over
  */
 public record ProducerIdentity(long id, short epoch) {

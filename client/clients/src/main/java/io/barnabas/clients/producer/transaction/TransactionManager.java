@@ -41,7 +41,7 @@ public final class TransactionManager {
     private boolean epochBumpNeeded;
     private boolean supportsEpochBump = true;
 
-    /** @param timeoutMs after which the coordinator aborts a transaction, in ms */
+    /** @param timeoutMs the time after which the coordinator aborts a transaction */
     public TransactionManager(String transactionalId, int timeoutMs, ClientLogger log) {
         this.transactionalId = transactionalId;
         this.timeoutMs = timeoutMs;

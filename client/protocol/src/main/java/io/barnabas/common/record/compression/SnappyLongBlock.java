@@ -25,7 +25,7 @@ final class SnappyLongBlock extends InputStream {
     /**
      * Begins to decode a block.
      *
-     * @param data positioned at the block, which begins with the length it unpacks to
+     * @param data a buffer positioned at the block, which begins with the length it unpacks to
      * @param size length of the block in bytes
      */
     SnappyLongBlock(ByteBuffer data, int size) throws IOException {

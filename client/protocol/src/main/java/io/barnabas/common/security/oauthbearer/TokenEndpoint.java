@@ -19,10 +19,10 @@ final class TokenEndpoint implements TokenSource {
     /**
      * The time limits of a request.
      *
-     * @param connectMs for the connection
-     * @param readMs for each part of the response
-     * @param firstBackoffMs before the first retry, doubled with each further one
-     * @param retriesMs no retry starts later than this after the first request
+     * @param connectMs the time limit for connecting
+     * @param readMs the time limit for each part of the response
+     * @param firstBackoffMs the pause before the first retry, doubled with each further one
+     * @param retriesMs the time after the first request beyond which no retry starts
      */
     record Limits(int connectMs, int readMs, long firstBackoffMs, long retriesMs) {}
 

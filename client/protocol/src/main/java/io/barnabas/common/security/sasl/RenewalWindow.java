@@ -5,14 +5,14 @@ package io.barnabas.common.security.sasl;
  *
  * @param factor share of its life after which it is renewed, 0 to 1
  * @param jitter largest random addition to that share, so that not all clients renew at the same time
- * @param minPeriodMs it is not renewed earlier than this after its start
- * @param bufferMs it is renewed at the latest this long before it expires
+ * @param minPeriodMs the minimum time between the start of the credential and its renewal
+ * @param bufferMs the minimum time between the renewal and the expiry
  */
 public record RenewalWindow(double factor, double jitter, long minPeriodMs, long bufferMs) {
     /**
      * Returns the time at which to renew a credential. If its lifetime is too short for both minimum distances, they are ignored.
      *
-     * @param random from 0 to 1
+     * @param random a random number from 0 to 1
      */
     public long renewalMs(long startMs, long expiryMs, double random) {
         long lifeMs = expiryMs - startMs;

@@ -8,8 +8,8 @@ import io.barnabas.common.config.Password;
  *
  * @param type {@code JKS}, {@code PKCS12}, {@code PEM} or another type of the JDK
  * @param location file
- * @param password of the file
- * @param keyPassword of the private key, if it has its own
+ * @param password the password of the file
+ * @param keyPassword the password of the private key, if it has its own
  * @param certificates inline certificates in PEM
  * @param privateKey inline private key in PEM (PKCS #8)
  */

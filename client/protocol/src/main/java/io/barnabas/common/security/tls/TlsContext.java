@@ -127,7 +127,7 @@ public final class TlsContext {
     /**
      * The client's side of a connection with blocking reads and writes. The first of them starts the handshake.
      *
-     * @param connected is closed with the returned socket
+     * @param connected a connected socket, which is closed with the returned one
      * @param host the name to which the client connects
      */
     public Socket newClientSocket(Socket connected, String host) throws IOException {

@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * The moves that the planner proposes, with their effect on the load.
  *
- * @param moves at most one for each partition: leader changes first, then in the order of the goals
+ * @param moves the moves, at most one for each partition: leader changes first, then in the order of the goals
  * @param notes sentences about the goals that these moves do not reach
  * @param before the load of each broker in the snapshot
  * @param after the same after the moves
@@ -17,8 +17,8 @@ public record BalancePlan(List<Move> moves, List<String> notes, Map<Integer, Loa
      * The load of a broker.
      *
      * @param leaders the partitions whose preferred leader it is
-     * @param writeRate of these, bytes per second
-     * @param bytesByDir by the path of the log directory
+     * @param writeRate the write rate of those partitions, in bytes per second
+     * @param bytesByDir the bytes in each log directory, by its path
      */
     public record Load(long bytes, int replicas, int leaders, long writeRate, Map<String, Long> bytesByDir) {}
 }

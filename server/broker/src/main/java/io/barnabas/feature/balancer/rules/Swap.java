@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Two partitions of one topic that go in opposite directions. That shifts load, and keeps the topic as even as it is.
  *
- * @param light has at most half of the weight. Closer weights may differ only until retention deletes the next segment
+ * @param light the partition with at most half of the other's weight. Closer weights may differ only until retention
+ *     deletes the next segment
  */
 record Swap(Part heavy, Part light) {
     /**

@@ -61,7 +61,7 @@ public final class GroupCoordinator {
      * Creates a coordinator without shards, and registers its metrics.
      *
      * @param brokerId this broker's
-     * @param metadataCache which topics there are
+     * @param metadataCache tells which topics exist
      * @param memberIds random ids
      * @param metrics gets the values of {@code GroupMetadataManager} and {@code group-coordinator-metrics}
      */

@@ -43,7 +43,7 @@ public final class OffsetCommitHandler implements RequestHandler<OffsetCommitReq
     /**
      * Creates the handler.
      *
-     * @param metadataCache which partitions there are
+     * @param metadataCache tells which partitions exist
      */
     OffsetCommitHandler(GroupCoordinator coordinator, MetadataCache metadataCache, ConsumerOffsetsInStore inStore) {
         this.coordinator = coordinator;

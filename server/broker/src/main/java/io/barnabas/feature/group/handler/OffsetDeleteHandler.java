@@ -30,7 +30,7 @@ public final class OffsetDeleteHandler implements RequestHandler<OffsetDeleteReq
     /**
      * Creates the handler.
      *
-     * @param metadataCache which partitions there are
+     * @param metadataCache tells which partitions exist
      */
     public OffsetDeleteHandler(GroupCoordinator coordinator, MetadataCache metadataCache) {
         this.coordinator = coordinator;

@@ -54,7 +54,7 @@ public final class TxnOffsetCommitHandler implements RequestHandler<TxnOffsetCom
     /**
      * Creates the handler.
      *
-     * @param metadataCache which partitions there are
+     * @param metadataCache tells which partitions exist
      * @param verifier asked before a transaction's first commit of offsets
      * @param verifies transaction.partition.verification.enable, now
      */

@@ -77,7 +77,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     /**
      * A shard without groups; replay what was written, then {@link #onLoaded}.
      *
-     * @param partition of {@code __consumer_offsets}, for log lines
+     * @param partition the shard's partition of {@code __consumer_offsets}, for log lines
      * @param memberIds random ids
      * @param topicExists whether the cluster has a topic of this name now; offsets of others are not committed or deleted
      */
@@ -302,7 +302,7 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
      * Handles one group of an OffsetFetch. Versions before 8 have exactly one. Returns the committed offsets and does not wait for pending
      * ones.
      *
-     * @param group with null for topics: all of them
+     * @param group the group and its topics; null topics mean all
      * @param requireStable whether an offset that an open transaction may still replace is UNSTABLE_OFFSET_COMMIT (KIP-447)
      */
     public CoordinatorResult fetchOffsets(

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Numbers of groups and offsets.
  *
- * @param groupsByState by the type, a space, and the name of the state, without states that no group has
+ * @param groupsByState the numbers of groups. A key is the type, a space, and the name of the state. States that no
+ *     group has are left out
  * @param offsets committed offsets of all groups
  */
 public record GroupCounts(Map<String, Integer> groupsByState, int offsets) {

@@ -193,7 +193,7 @@ public final class ShareStateClient implements ShareStateStore {
         /**
          * Creates a call that has not begun.
          *
-         * @param newStartOffset for the replacement that follows a reservation
+         * @param newStartOffset the start offset for the replacement that follows a reservation
          */
         Call(ShareOperation operation, long newStartOffset, Function<ShareState, T> result) {
             this.operation = operation;

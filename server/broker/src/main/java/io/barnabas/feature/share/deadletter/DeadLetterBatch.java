@@ -56,7 +56,7 @@ final class DeadLetterBatch {
     /**
      * Prepares a batch without reading the log.
      *
-     * @param records in ascending order
+     * @param records the records in ascending order
      */
     DeadLetterBatch(
             String groupId,

@@ -36,7 +36,7 @@ public final class DeadLetterTopics implements ConfigCheck {
      * A usable topic.
      *
      * @param copiesRecords whether dead letters have the key and the value of their record
-     * @param maxBatchBytes without compression
+     * @param maxBatchBytes the size limit of a batch, without compression
      */
     record Target(String topic, boolean copiesRecords, boolean isCompacted, boolean isEncrypted, int maxBatchBytes) {}
 

@@ -76,7 +76,7 @@ public final class DeadLetterWriter implements AutoCloseable {
      * Makes one attempt to write the dead letters of the first records of a list. It does not block. The future fails with INVALID_CONFIG
      * if the topic is unusable, and with the cause if the read or the write fails.
      *
-     * @param records in ascending order
+     * @param records the records in ascending order
      * @return the number of records that may be archived. That is all of them if the group has no dead-letter topic any more
      */
     public synchronized CompletableFuture<Integer> write(

@@ -9,7 +9,7 @@ import java.util.List;
  * The records of one partition for one response.
  *
  * @param batches whole batches, as they are in the log. The member ignores the records that it has not acquired
- * @param acquired in ascending order
+ * @param acquired the acquired ranges in ascending order
  */
 public record Delivery(Records batches, List<StateBatch> acquired) {
     public static final Delivery NOTHING = new Delivery(MemoryRecords.EMPTY, List.of());

@@ -109,7 +109,7 @@ public final class ShareSessions {
     /**
      * Admits the next request of a session, and changes its partitions.
      *
-     * @param epoch with {@link #CLOSE}, the caller must {@link #close} the session
+     * @param epoch the request's session epoch. With {@link #CLOSE}, the caller must {@link #close} the session
      * @throws ApiException SHARE_SESSION_NOT_FOUND, INVALID_SHARE_SESSION_EPOCH or SHARE_SESSION_LIMIT_REACHED
      */
     public synchronized ShareSession next(

@@ -58,7 +58,7 @@ final class ShareFetch implements WaitingFetches.Fetch {
     /**
      * Prepares a fetch, whose maximum wait counts from now.
      *
-     * @param results in the order of their turns
+     * @param results the results of the partitions, in the order of their turns
      */
     ShareFetch(
             RequestContext context,

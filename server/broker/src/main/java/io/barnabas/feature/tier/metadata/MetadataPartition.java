@@ -30,7 +30,7 @@ final class MetadataPartition {
     private volatile boolean isLoaded;
     private volatile @Nullable String damage;
 
-    /** @param topicId of the metadata topic */
+    /** @param topicId the id of the metadata topic */
     MetadataPartition(Uuid topicId, int index, int partitionCount) {
         this.topicId = topicId;
         this.index = index;

@@ -66,7 +66,7 @@ record Chunk(
      * Returns the batches from the one that has an offset, or follows it. It reads some headers from the file. As in a local read,
      * an empty batch comes only between two others, or alone if no other follows: kafka-go panics otherwise.
      *
-     * @param offset below {@link #endOffset}
+     * @param offset an offset below {@link #endOffset}
      * @param limitOffset batches that reach it are left out
      */
     Slice slice(long offset, long limitOffset, int maxBytes, boolean minOneBatch) throws IOException {

@@ -17,7 +17,7 @@ public record Expiry(long logStartOffset, List<RemoteSegment> deletions) {
     /**
      * The offsets and the size of a segment.
      *
-     * @param endOffset inclusive
+     * @param endOffset the last offset, inclusive
      */
     public record Extent(long startOffset, long endOffset, long sizeBytes) {}
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  * The correction of a log that cannot read its first offset. Its epochs may be lost, a crash may have taken its start offset back, or it
  * was elected before it learned the last leader's. The start never passes a record that can be read.
  *
- * @param epochs to put before the log's epochs, oldest first
+ * @param epochs the epochs to put before those of the log, oldest first
  * @param logStartOffset the new one, or the present one
  */
 public record StartRepair(List<EpochEntry> epochs, long logStartOffset) {

@@ -55,7 +55,7 @@ public final class GuardedStoreCalls implements StoreCalls, StoreCalls.Watch {
     /**
      * Creates the guard.
      *
-     * @param calls those of {@code store}
+     * @param calls the calls of {@code store}
      * @param roundMs the time between two checks of the generation
      */
     public GuardedStoreCalls(

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * <p>The metadata of segments can be read only after the start. So a tiered topic counts as segments. No other topic needs any.
  *
- * @param timeoutMs for each request to ZooKeeper
+ * @param timeoutMs the time limit for each request to ZooKeeper
  */
 public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerId, long timeoutMs) {
     private static final int MAX_ATTEMPTS = 3;

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A marker that is sent to some partitions.
  *
- * @param term whose coordinator it is
+ * @param term the term of the coordinator that sends the marker
  * @param refused whether it has been refused before
  */
 record OutgoingMarker(MarkerTerm term, TransactionMarker marker, List<TopicPartition> partitions, boolean refused) {

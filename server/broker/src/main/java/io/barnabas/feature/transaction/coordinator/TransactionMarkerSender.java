@@ -49,7 +49,7 @@ public final class TransactionMarkerSender {
      * The settings of the sender.
      *
      * @param brokerId this broker's
-     * @param version of WriteTxnMarkers, by inter.broker.protocol.version
+     * @param version the version of WriteTxnMarkers, which follows from inter.broker.protocol.version
      * @param requestTimeoutMs request.timeout.ms: after which an answer counts as lost
      */
     public record Settings(int brokerId, short version, int requestTimeoutMs) {}

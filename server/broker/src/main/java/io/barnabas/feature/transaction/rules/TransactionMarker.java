@@ -10,7 +10,8 @@ import io.barnabas.common.record.TransactionVersion;
  * @param commit whether the transaction was committed
  * @param coordinatorEpoch the leader epoch of the partition of {@code __transaction_state}: partitions refuse markers of
  *     an older coordinator
- * @param version with version 2, partitions refuse the marker if it comes late and would end the next transaction (KIP-1228)
+ * @param version the transaction version. With version 2, partitions refuse the marker if it comes late and would end
+ *     the next transaction (KIP-1228)
  */
 public record TransactionMarker(
         String transactionalId,

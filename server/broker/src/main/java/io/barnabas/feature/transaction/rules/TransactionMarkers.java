@@ -9,7 +9,7 @@ public interface TransactionMarkers {
      * Writes the marker to these partitions. It retries until the marker is written or no longer necessary. It reports
      * progress to {@link TransactionShard#onMarkersWritten}, possibly in several steps and never during this call.
      *
-     * @param partitions at least one
+     * @param partitions one or more partitions
      */
     void send(TransactionMarker marker, List<TopicPartition> partitions);
 

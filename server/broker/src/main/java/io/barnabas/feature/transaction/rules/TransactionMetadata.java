@@ -93,7 +93,7 @@ public record TransactionMetadata(
     /**
      * Returns the state that prepares the commit or abort. If no transaction is open, it ends an empty one.
      *
-     * @param epoch of the markers; a newer one than now fences the producer
+     * @param epoch the producer epoch of the markers; a newer one than now fences the producer
      * @param nextId see {@link #nextProducerId}
      */
     TransactionMetadata prepared(boolean commit, short epoch, TransactionVersion used, long nextId, long nowMs) {

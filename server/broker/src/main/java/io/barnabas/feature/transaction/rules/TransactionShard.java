@@ -36,7 +36,7 @@ public final class TransactionShard implements CoordinatorShard {
     /**
      * A shard without transactions; replay what was written, then {@link #onLoaded}.
      *
-     * @param partition of {@code __transaction_state}, for log lines
+     * @param partition the shard's partition of {@code __transaction_state}, for log lines
      * @param coordinatorEpoch the first leader epoch of this term
      * @param markers where markers go out during this term
      */

@@ -29,8 +29,8 @@ final class CoordinatorLoader {
     /**
      * The number of records and bytes read.
      *
-     * @param records that changed the shard
-     * @param bytes read
+     * @param records the number of records that changed the shard
+     * @param bytes the number of bytes read
      */
     record Summary(long records, long bytes) {}
 

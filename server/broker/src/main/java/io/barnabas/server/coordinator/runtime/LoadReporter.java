@@ -8,12 +8,12 @@ public interface LoadReporter<S extends CoordinatorShard> {
     /**
      * Statistics of a loaded partition.
      *
-     * @param partition of the coordinator's topic
+     * @param partition the partition of the coordinator's topic
      * @param epoch the leader epoch
-     * @param totalMs from the order to load to its end, milliseconds
+     * @param totalMs the time from the order to load to the end of the loading
      * @param schedulerMs how much of that the load waited for a thread
-     * @param records that changed the shard
-     * @param bytes read
+     * @param records the number of records that changed the shard
+     * @param bytes the number of bytes read
      */
     record Loaded(TopicPartition partition, int epoch, long totalMs, long schedulerMs, long records, long bytes) {}
 

@@ -25,8 +25,8 @@ public final class RecordSerde {
     private final Schema values;
 
     /**
-     * @param keys by key version
-     * @param values also by key version, because that identifies the type of a record
+     * @param keys the schemas of the keys, by key version
+     * @param values the schemas of the values, also by key version, because that identifies the type of a record
      */
     public RecordSerde(Schema keys, Schema values) {
         this.keys = keys;

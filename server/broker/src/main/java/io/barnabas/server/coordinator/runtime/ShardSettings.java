@@ -7,7 +7,7 @@ import io.barnabas.coordinator.common.CoordinatorShard;
  * The record format and the log messages of one kind of coordinator.
  *
  * @param reporter notified of loads and of unexpected exceptions
- * @param compression of its batches
+ * @param compression the compression of the coordinator's batches
  * @param requiredAcks when a record counts as written: -1 on all in-sync replicas, 1 at once
  * @param commitTimeoutMs how long that may take, milliseconds
  * @param loadBufferBytes how much is read at once when a partition is loaded

@@ -95,7 +95,7 @@ public final class ControllerRequestHandler<Q extends ApiMessage> implements Req
     /**
      * Returns the handlers of the two reassignment APIs.
      *
-     * @param controller as above
+     * @param controller this broker's part in the controllership; null while it is starting
      */
     public static List<RequestHandler<?>> reassignments(Supplier<Controller> controller) {
         return List.of(

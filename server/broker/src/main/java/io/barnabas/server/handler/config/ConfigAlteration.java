@@ -37,7 +37,7 @@ public final class ConfigAlteration {
     /**
      * The parts that may veto a valid change.
      *
-     * @param topicPolicy for topics and groups; null if there is none
+     * @param topicPolicy the policy for topics and groups; null if there is none
      * @param brokerPolicy the same for brokers
      * @param features the checks of the features, in the order in which they run
      */

@@ -72,9 +72,9 @@ public final class CoordinatorTopic {
     private final AtomicLong nextLogNs;
 
     /**
-     * @param kind which topic
+     * @param kind selects the topic
      * @param creation creates the topic once, also for concurrent requests
-     * @param waits for its leaders
+     * @param waits waits for the topic's leaders
      */
     public CoordinatorTopic(
             Kind kind,

@@ -49,8 +49,8 @@ public final class FindCoordinatorHandler implements RequestHandler<FindCoordina
     /**
      * A type of coordinator: its topic and the function that maps a key to a partition.
      *
-     * @param topic whose partitions' leaders they are
-     * @param partitionOf which partition keeps a key
+     * @param topic the topic whose partitions' leaders are the coordinators
+     * @param partitionOf returns the partition that keeps a key
      * @param creation creates the topic when it is not there
      */
     private record Kind(String topic, ToIntFunction<String> partitionOf, CoordinatorTopic creation) {}

@@ -43,7 +43,7 @@ final class DownConverter {
     /**
      * @param magic 0 or 1
      * @param firstOffset messages below it are left out
-     * @param maxBytes after how many bytes no other batch is added
+     * @param maxBytes the size from which no further batch is added
      */
     DownConverter(byte magic, long firstOffset, int maxBytes) {
         this.magic = magic;

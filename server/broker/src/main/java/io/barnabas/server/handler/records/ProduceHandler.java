@@ -64,7 +64,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     /**
      * @param verifier asks coordinators about transactions
      * @param verifies transaction.partition.verification.enable, now
-     * @param schemaIds for topics that demand records with schemas
+     * @param schemaIds the existing schema ids, for topics that demand records with schemas
      * @param brokerProducers the producers within brokers
      * @param unpackingQueue checks the batches that unpack to too much for a network thread
      */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One entry of {@code listeners}.
  *
- * @param listenerName for example {@code PLAINTEXT} or {@code INTERNAL}
+ * @param listenerName a name such as {@code PLAINTEXT} or {@code INTERNAL}
  * @param security protects its connections
  * @param host address to bind, null or empty for all
  * @param port 0 for any free one

@@ -11,14 +11,16 @@ import java.util.List;
 /**
  * The memory for requests and responses. Clients without a name have their own for the bytes of requests, so that an open listener cannot delay the users of another one.
  *
- * @param users for authenticated clients
- * @param anonymous for clients of listeners that admit them without credentials
- * @param uncounted for connections before their authentication, which {@link LoginMemory} limits. It never makes them wait
- * @param requestHeap for the objects of requests and their responses, until the responses are encoded
- * @param smallRequestHeap for the same objects of small requests, as long as it has room
- * @param responseHeap for the same objects while the responses are being sent
- * @param responseBuffers for the bytes of responses that are being sent
- * @param longWaits for the bytes of requests that wait for a stalled disk or to be unpacked, so that they do not hold back others
+ * @param users the memory for authenticated clients
+ * @param anonymous the memory for clients of listeners that admit them without credentials
+ * @param uncounted the memory for connections before their authentication, which {@link LoginMemory} limits. It never
+ *     makes them wait
+ * @param requestHeap the heap for the objects of requests and their responses, until the responses are encoded
+ * @param smallRequestHeap the heap for the same objects of small requests, as long as it has room
+ * @param responseHeap the heap for the same objects while the responses are being sent
+ * @param responseBuffers the memory for the bytes of responses that are being sent
+ * @param longWaits the memory for the bytes of requests that wait for a stalled disk or to be unpacked, so that they do
+ *     not hold back others
  */
 public record MemoryPools(
         Halves users,

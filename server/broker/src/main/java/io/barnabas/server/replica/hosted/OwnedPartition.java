@@ -51,8 +51,8 @@ public interface OwnedPartition {
      * Appends a coordinator's records like those of a producer, and notifies followers and fetches. Called in an event
      * of the partition's owner.
      *
-     * @param guard from the log's {@code startVerification}, for records that begin a transaction; null where nothing is
-     *     verified
+     * @param guard the result of the log's {@code startVerification}, for records that begin a transaction; null where
+     *     nothing is verified
      * @throws io.barnabas.common.protocol.ApiException when nothing was appended
      */
     LogAppendInfo append(MemoryRecords records, short requiredAcks, @Nullable VerificationGuard guard);

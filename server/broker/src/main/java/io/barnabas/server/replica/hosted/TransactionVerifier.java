@@ -19,7 +19,7 @@ public interface TransactionVerifier {
      * @param producerId the id that its records carry
      * @param producerEpoch the epoch that its records carry
      * @param version 2 adds the partitions, and begins the transaction if necessary
-     * @param partitions that are about to be written
+     * @param partitions the partitions that are about to be written
      * @param done receives the result of each partition, once, on any thread: NONE or the error for the producer;
      *     temporary errors are retriable
      */

@@ -19,7 +19,7 @@ public final class UnpackingQueue {
     /** The tasks by user. The first task of each user is running, or waits for a thread. */
     private final Map<Object, Queue<Runnable>> tasks = new HashMap<>();
 
-    /** @param threads at least two */
+    /** @param threads an executor with at least two threads */
     public UnpackingQueue(Executor threads) {
         this.threads = threads;
     }

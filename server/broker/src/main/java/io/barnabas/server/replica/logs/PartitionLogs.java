@@ -37,8 +37,7 @@ public interface PartitionLogs {
     /**
      * A log, as DescribeLogDirs reports it.
      *
-     * @param sizeInBytes of its segments
-     * @param logEndOffset of the log
+     * @param sizeInBytes the size of its segments
      * @param future whether it is to replace the present log when it has caught up
      * @param offsetLag records it is behind: a future log behind the present one
      */

@@ -90,7 +90,7 @@ public abstract class FetchOperation {
     /**
      * Reads, and then responds or waits. ReplicaManager calls it on the event loop.
      *
-     * @param nowMs on the clock of the partitions
+     * @param nowMs the time on the clock of the partitions
      * @param beforeRead runs when {@link #wanted} is known
      */
     public final void begin(

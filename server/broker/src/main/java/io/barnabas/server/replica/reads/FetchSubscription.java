@@ -181,7 +181,7 @@ public final class FetchSubscription {
      * Begins a fetch. All partitions become active if it may get other results than the one before.
      *
      * @param newPermissions equal to those of the fetch before only if it may read the same topics
-     * @param nowMs on the clock of the partitions
+     * @param nowMs the time on the clock of the partitions
      */
     synchronized void begin(Object newFetch, FetchParams newParams, FetchAccess newPermissions, long nowMs) {
         if (params != null && !(params.readsLike(newParams) && newPermissions.equals(permissions))) {

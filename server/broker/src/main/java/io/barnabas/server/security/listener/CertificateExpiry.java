@@ -21,7 +21,7 @@ final class CertificateExpiry {
     /**
      * Looks at the certificate of one user of TLS.
      *
-     * @param user in words, for the log
+     * @param user the user's description in the log
      */
     void check(String user, TlsContext tls, long nowMs) {
         warnedMs.values().removeIf(thenMs -> nowMs - thenMs >= REPETITION_MS);

@@ -39,7 +39,7 @@ public final class ListenerSecurity {
 
     /**
      * @param tls null if the protocol has no TLS
-     * @param certificateNames from the distinguished name of a client's certificate to the name of the principal
+     * @param certificateNames maps the distinguished name of a client's certificate to the name of the principal
      * @param saslServers null if the protocol has no SASL
      */
     public ListenerSecurity(

@@ -42,7 +42,7 @@ public final class SignedTokenValidator implements TokenValidator {
 
     /**
      * @param settings the {@code sasl.*} settings of the listener and mechanism
-     * @param sockets for the connection to the provider; null for the JDK's trusted certificates
+     * @param sockets creates the connection to the provider; null for the JDK's trusted certificates
      * @throws ConfigException if the keys cannot be found there
      */
     public SignedTokenValidator(Map<String, Object> settings, SSLSocketFactory sockets) {

@@ -6,7 +6,7 @@ public interface TokenValidator {
     /**
      * The facts in a token that a broker needs.
      *
-     * @param expiresMs in milliseconds since 1970
+     * @param expiresMs the time of expiry, in ms since 1970
      */
     record Token(String principalName, long expiresMs) {}
 

@@ -25,7 +25,7 @@ public interface LoginAdapter {
         /**
          * Returns the identity of a client.
          *
-         * @param server has accepted the login; null on a listener without SASL
+         * @param server the server that has accepted the login; null on a listener without SASL
          * @param lastMessage the message that it has accepted
          */
         Identity build(Peer peer, SaslServer server, byte[] lastMessage);

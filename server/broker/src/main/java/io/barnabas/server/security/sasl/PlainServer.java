@@ -16,7 +16,7 @@ final class PlainServer extends AbstractSaslServer {
     private String claimedUser;
     private String user;
 
-    /** @param passwords by user name */
+    /** @param passwords the passwords by user name */
     PlainServer(Map<String, String> passwords) {
         super("PLAIN");
         this.passwords = passwords;

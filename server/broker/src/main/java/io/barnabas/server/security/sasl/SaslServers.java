@@ -23,7 +23,7 @@ public final class SaslServers {
      * @param canBlock whether its steps can wait for other servers or compute for milliseconds, so that they must not run on an
      *     event loop
      * @param maxReauthMs {@code connections.max.reauth.ms}: 0 if clients need not re-authenticate
-     * @param shortName from the authenticated name to the name of the principal
+     * @param shortName maps the authenticated name to the name of the principal
      */
     record Mechanism(Factory factory, boolean canBlock, long maxReauthMs, UnaryOperator<String> shortName) {
         KafkaPrincipal principal(String authenticatedName) {
@@ -38,7 +38,7 @@ public final class SaslServers {
     private final ListenerPlugins plugins;
     private final Semaphore waitingBytes = new Semaphore(MAX_WAITING_BYTES);
 
-    /** @param mechanisms by their names in SASL */
+    /** @param mechanisms the enabled mechanisms by their names in SASL */
     SaslServers(Map<String, Mechanism> mechanisms, ListenerPlugins plugins) {
         this.mechanisms = Map.copyOf(mechanisms);
         this.plugins = plugins;

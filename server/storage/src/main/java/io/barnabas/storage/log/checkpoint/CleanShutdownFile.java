@@ -38,7 +38,8 @@ public final class CleanShutdownFile {
     /**
      * Writes the marker.
      *
-     * @param brokerEpoch of the broker's last registration (KIP-966). Apache's brokers write -1 with ZooKeeper
+     * @param brokerEpoch the epoch of the broker's last registration (KIP-966). Apache's brokers write -1 with
+     *     ZooKeeper
      */
     public void write(long brokerEpoch) throws IOException {
         file.write("{\"version\":0,\"brokerEpoch\":" + brokerEpoch + "}", true);

@@ -14,7 +14,8 @@ import java.util.List;
  * @param firstUncleanableOffset the end of the cleanable range, at a segment's base offset
  * @param cleanBytes bytes below the first dirty offset
  * @param cleanableBytes bytes between the two
- * @param compactionDelayMs by how much the oldest dirty record exceeds {@code max.compaction.lag.ms}, 0 if it does not
+ * @param compactionDelayMs the time by which the oldest dirty record exceeds {@code max.compaction.lag.ms}; 0 if it
+ *     does not
  */
 record CleanableLog(
         RewritableLog log,

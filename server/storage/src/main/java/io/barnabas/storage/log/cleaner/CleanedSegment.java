@@ -17,7 +17,7 @@ final class CleanedSegment {
     /**
      * Creates the writer of an empty segment.
      *
-     * @param buffer of this thread, to gather in
+     * @param buffer this thread's buffer, in which writes are gathered
      */
     CleanedSegment(LogSegment segment, ByteBuffer buffer, CleaningGuard guard) {
         this.segment = segment;

@@ -46,7 +46,7 @@ final class Cleaning {
      *
      * @param map empty
      * @param ioBytes what is read or written at once
-     * @param buffers for decompression
+     * @param buffers the buffers for decompression
      */
     record CleanerMemory(OffsetMap map, int ioBytes, BufferSupplier buffers) {}
 

@@ -41,7 +41,7 @@ public final class SegmentRewriter implements AutoCloseable {
     /**
      * The result of an erasure in one log.
      *
-     * @param readBytes in which no key was found when they were read last
+     * @param readBytes the number of bytes in which no key was found when they were read last
      * @param movesEnd see {@link BatchEraser#movesEnd}
      * @param left see {@link BatchEraser#left}
      */

@@ -98,7 +98,7 @@ public final class CachedRange {
     /**
      * Reads like {@link LogSegment#read}, at most to the end of the range.
      *
-     * @param offset from that of the original read on, and below {@link #endOffset}
+     * @param offset an offset from that of the original read on, and below {@link #endOffset}
      * @throws io.barnabas.common.record.CorruptRecordException if damage hides the first batch
      */
     public SegmentSlice read(long offset, int maxSize, boolean minOneMessage) throws IOException {

@@ -71,7 +71,7 @@ final class LogFile {
     /**
      * An existing file. It has been checked but not opened yet.
      *
-     * @param key from its header; null if it is not encrypted
+     * @param key the key in the file's header; null if it is not encrypted
      */
     static LogFile existing(Path path, @Nullable SegmentKey key) throws IOException {
         long size = Files.size(path) - (key == null ? 0 : SegmentKey.HEADER_BYTES);

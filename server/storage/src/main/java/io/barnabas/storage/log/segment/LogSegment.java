@@ -96,7 +96,7 @@ public final class LogSegment {
     /**
      * The segment whose {@code .log} is there. No file is opened before it is needed.
      *
-     * @param key from the file's header; null if it is not encrypted
+     * @param key the key in the file's header; null if it is not encrypted
      */
     public static LogSegment open(Path directory, long baseOffset, SegmentConfig config, @Nullable SegmentKey key)
             throws IOException {

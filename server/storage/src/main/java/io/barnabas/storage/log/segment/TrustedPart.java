@@ -35,7 +35,7 @@ public final class TrustedPart {
     /**
      * The position of the first batch that may be damaged.
      *
-     * @param position in the {@code .log}, bytes
+     * @param position the byte position in the {@code .log}
      * @param offset the end offset of the batches before it
      */
     public record End(int position, long offset) {}

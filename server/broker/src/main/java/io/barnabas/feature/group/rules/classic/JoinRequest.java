@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A JoinGroup that waits for its response.
  *
- * @param from who sent it
+ * @param from the sender
  * @param data the request
  * @param protocols the protocols in the request
  * @param reply takes the answer, once

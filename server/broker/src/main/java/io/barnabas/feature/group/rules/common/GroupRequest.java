@@ -7,7 +7,7 @@ import java.util.Objects;
  *
  * @param nowMs ms since the epoch
  * @param apiVersion the request's; the response is filled for the same version
- * @param clientId from the request's header, empty when it has none
+ * @param clientId the client id in the request's header; empty when it has none
  * @param clientHost the address it came from as Kafka shows it, {@code /127.0.0.1}
  * @param user the user whose limits apply
  */

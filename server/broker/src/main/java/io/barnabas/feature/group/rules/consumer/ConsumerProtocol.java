@@ -80,7 +80,7 @@ public final class ConsumerProtocol {
     /**
      * Takes the topics that were found for {@link HeartbeatOutcome#regexToResolve}.
      *
-     * @param topicsVersion of the image in which the topics were found
+     * @param topicsVersion the version of the image in which the topics were found
      */
     public void onRegexResolved(
             GroupDecision decision, String groupId, String regex, Set<String> topics, long topicsVersion) {

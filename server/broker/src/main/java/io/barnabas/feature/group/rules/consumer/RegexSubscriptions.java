@@ -59,7 +59,7 @@ final class RegexSubscriptions {
     /**
      * Writes the topics that an expression has matched, if they have changed.
      *
-     * @param topicsVersion of the image in which the topics were found
+     * @param topicsVersion the version of the image in which the topics were found
      */
     void onResolved(GroupDecision decision, String groupId, String regex, Set<String> topics, long topicsVersion) {
         ModernGroup group = groups.find(groupId);

@@ -65,7 +65,7 @@ public final class ModernGroup implements Group {
     /**
      * A search for the topics of a regular expression.
      *
-     * @param topicsVersion of the image that was searched; -1 until the search has ended
+     * @param topicsVersion the version of the image that was searched; -1 until the search has ended
      */
     public record RegexSearch(long startedMs, long topicsVersion) {}
 

@@ -58,7 +58,7 @@ public final class ModernGroups {
     /**
      * Checks that the heap allows a group to grow. It always allows the group's former size.
      *
-     * @param moreBytes is asked only if the heap is full
+     * @param moreBytes returns the growth; called only if the heap is full
      * @throws ApiException GROUP_MAX_SIZE_REACHED
      */
     void throwIfNoRoom(ModernGroup group, GroupRequest from, LongSupplier moreBytes) {

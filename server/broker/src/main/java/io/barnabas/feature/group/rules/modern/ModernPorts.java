@@ -33,7 +33,7 @@ public record ModernPorts(
     /**
      * The settings that are the same for all groups.
      *
-     * @param assignors of consumer groups, at least one, the default first
+     * @param assignors the assignors of consumer groups, at least one, the default first
      * @param upgrade whether a classic group with members may become a consumer group
      * @param downgrade whether the reverse may happen
      * @param regexRefreshMs how often a regular expression is resolved although no topic has changed, for changes of ACLs

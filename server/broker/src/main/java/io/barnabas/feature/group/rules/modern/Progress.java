@@ -12,7 +12,8 @@ import java.util.TreeSet;
  * A member's current assignment on its way to its target. The maps do not change. Their values are the member epochs in which the
  * partitions were assigned.
  *
- * @param previousEpoch is still accepted, because the response with the present one may have been lost
+ * @param previousEpoch the member epoch before the present one. It is still accepted, because the response with the
+ *     present one may have been lost
  * @param assigned what the member was told to consume
  * @param revoking what it was told to give up, and may still be consuming
  */

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
  * The partitions for which a share group has state at the share coordinators. Each change there is announced here first, so that
  * no state is forgotten after a failure. Nothing in it changes.
  *
- * @param initializing may have state
- * @param initialized have state, so they may be assigned
+ * @param initializing the partitions that may have state
+ * @param initialized the partitions that have state, so that they may be assigned
  * @param deleting topics whose state must be deleted before anything else happens to it
  */
 public record StateTopics(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A member's subscription, with the other metadata that it has sent.
  *
  * @param instanceId null for a dynamic member
- * @param topics sorted, none twice
+ * @param topics the sorted topics, without duplicates
  * @param regex subscribes to further topics; empty if there is none
  * @param rebalanceTimeoutMs how long the member may take to give up a partition
  * @param assignor null if the member leaves the choice to the broker
@@ -33,7 +33,7 @@ public record Subscription(
     /**
      * The client of a member.
      *
-     * @param host as Kafka shows it, {@code /127.0.0.1}
+     * @param host the client's address as Kafka shows it: {@code /127.0.0.1}
      */
     public record Client(String id, String host, @Nullable String rack) {
         /** The client after a heartbeat, in which the rack is null if it has not changed. */
@@ -45,7 +45,7 @@ public record Subscription(
     /**
      * The metadata that is needed to serve a classic member, and to make its group a classic one again.
      *
-     * @param protocols at least one, the preferred one first
+     * @param protocols one or more protocols, the preferred one first
      */
     public record Classic(int sessionTimeoutMs, List<Protocol> protocols) {}
 

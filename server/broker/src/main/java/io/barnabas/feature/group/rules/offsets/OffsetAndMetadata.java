@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param recordOffset where in the partition of {@code __consumer_offsets} it is written
  * @param offset the offset of the next record to read, from the client
- * @param leaderEpoch of the record before it, -1 if the client did not know
+ * @param leaderEpoch the leader epoch of the record before the offset; -1 if the client did not know it
  * @param metadata the client's own text
  * @param commitTimestampMs when it was committed, ms since the epoch
  * @param expireTimestampMs when it expires by the wish of an old client (OffsetCommit 2 to 4), {@link #NO_TIMESTAMP} if

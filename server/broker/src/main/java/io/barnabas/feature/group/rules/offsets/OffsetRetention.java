@@ -16,7 +16,8 @@ public record OffsetRetention(long retentionMs) {
     /**
      * The start of the retention of a group's offsets.
      *
-     * @param sinceMs since when, for all its offsets; {@link OffsetAndMetadata#NO_TIMESTAMP}: since each was committed
+     * @param sinceMs the start for all its offsets; {@link OffsetAndMetadata#NO_TIMESTAMP} means the commit time of
+     *     each
      * @param inUse topics whose offsets do not expire at all now
      */
     public record Basis(long sinceMs, Predicate<String> inUse) {

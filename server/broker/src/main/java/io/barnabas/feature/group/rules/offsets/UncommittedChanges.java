@@ -23,7 +23,7 @@ final class UncommittedChanges {
     /**
      * A change of one offset above the high watermark.
      *
-     * @param recordOffset of the record that made the change
+     * @param recordOffset the offset of the record that made the change
      * @param before null when there was no offset
      * @param byTransaction whether the end of a transaction made it
      */

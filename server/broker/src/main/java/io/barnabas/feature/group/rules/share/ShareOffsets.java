@@ -46,8 +46,8 @@ public final class ShareOffsets {
     /**
      * The calls that have failed.
      *
-     * @param topics whose deletion has failed
-     * @param partitions that were not created or reset
+     * @param topics the topics whose deletion has failed
+     * @param partitions the partitions that were not created or reset
      */
     public record Failures(Map<Uuid, Errors> topics, Map<PartitionId, Errors> partitions) {}
 

@@ -7,6 +7,7 @@ package io.barnabas.feature.share.rules.delivery;
  * @param maxRecords 1 or more
  * @param isExact whether the limits apply within a batch, too ({@code record_limit}, KIP-1206). Otherwise a member gets all available
  *     records of the last batch
- * @param rangeSize unless the limits are exact, a range of acquired records ends with the batch in which it reaches this size
+ * @param rangeSize the size at which a range of acquired records ends with its current batch, unless the limits are
+ *     exact
  */
 public record AcquireRequest(Object owner, int maxRecords, boolean isExact, int rangeSize) {}

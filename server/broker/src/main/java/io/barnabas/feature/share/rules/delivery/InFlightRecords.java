@@ -41,7 +41,7 @@ public final class InFlightRecords {
     /**
      * Restores the records from the stored state.
      *
-     * @param stored with a start offset that has been chosen
+     * @param stored the state, whose start offset has been chosen
      */
     public InFlightRecords(ShareState stored) {
         stateEpoch = stored.stateEpoch();
@@ -134,7 +134,7 @@ public final class InFlightRecords {
     /**
      * Applies all acknowledgements or none. Offsets below the start offset are ignored.
      *
-     * @param acknowledgements in ascending order
+     * @param acknowledgements the acknowledgements in ascending order
      * @throws ApiException INVALID_REQUEST for offsets behind those in flight, INVALID_RECORD_STATE for others that the owner has
      *     not locked
      */

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * One request to a share coordinator about one key.
  *
- * @param argument has the fields that the kind names. The others are ignored
+ * @param argument a state with the fields that the kind names. The others are ignored
  */
 public record ShareOperation(Kind kind, ShareKey key, ShareState argument) {
     /** The start offset of a deleted state. */
