@@ -30,6 +30,7 @@ class TidyTest {
     private static final int FILE_LINES = 600;
     private static final int METHOD_LINES = 60;
     private static final int PARAMETERS = 8;
+    private static final Pattern COMMENT = Pattern.compile("(?ms)^ *(/\\*.*?\\*/|//[^\\n]*)");
 
     /** Banned calls and markers, each with its replacement. */
     private static final Map<Pattern, String> BANNED = Map.of(
@@ -48,8 +49,8 @@ class TidyTest {
     @Test
     void shouldKeepFilesShort() {
         expectNone(mainSources.stream()
-                .filter(path -> lines(path).size() > FILE_LINES)
-                .map(path -> path + " has " + lines(path).size() + " lines, " + FILE_LINES + " at most")
+                .filter(path -> codeLines(path) > FILE_LINES)
+                .map(path -> path + " has " + codeLines(path) + " lines of code, " + FILE_LINES + " at most")
                 .toList());
     }
 
@@ -117,6 +118,12 @@ class TidyTest {
             }
             return super.visitMethod(method, null);
         }
+    }
+
+    /** Leaves out blank lines and comments, so that the limit never keeps a comment out of a file. */
+    private static long codeLines(Path path) {
+        String code = COMMENT.matcher(String.join("\n", lines(path))).replaceAll("");
+        return code.lines().filter(line -> !line.isBlank()).count();
     }
 
     private static List<String> lines(Path path) {
