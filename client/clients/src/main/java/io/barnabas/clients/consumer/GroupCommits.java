@@ -18,30 +18,17 @@ final class GroupCommits {
 
     /** Commits and retries after retriable errors. The callbacks of earlier commits run before it returns. */
     void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, long timeoutMs) {
-        OffsetCommits commits = coordinator.commits();
-        OffsetCommits.Commit[] current = {commits.begin(offsets, null)};
-        long[] retryAtMs = {Long.MIN_VALUE};
+        RetriedCommit commit = new RetriedCommit(offsets);
         try {
-            waiter.await("successfully committing offsets " + offsets, timeoutMs, () -> {
-                coordinator.locator().throwFailure();
-                if (!current[0].isDone() || !current[0].isRetriable()) {
-                    return current[0].isDone();
-                }
-                if (retryAtMs[0] == Long.MIN_VALUE) {
-                    retryAtMs[0] = waiter.deadlineMs(waiter.roundMs());
-                } else if (retryAtMs[0] <= waiter.deadlineMs(0)) {
-                    retryAtMs[0] = Long.MIN_VALUE;
-                    current[0] = commits.begin(offsets, null);
-                }
-                return false;
-            });
+            waiter.await("successfully committing offsets " + offsets, timeoutMs, commit::advance);
         } catch (TimeoutException e) {
-            commits.abandon(current[0]);
+            // Otherwise it would still be sent when the coordinator is found.
+            coordinator.commits().abandon(commit.attempt);
             throw e;
         }
         coordinator.runCallbacks();
-        if (current[0].failure() != null) {
-            throw current[0].failure();
+        if (commit.attempt.failure() != null) {
+            throw commit.attempt.failure();
         }
     }
 
@@ -51,26 +38,72 @@ final class GroupCommits {
         if (partitions.isEmpty()) {
             return committed;
         }
-        CommittedOffsets.Result[] result = new CommittedOffsets.Result[1];
-        boolean[] asked = {false};
+        RetriedFetch fetch = new RetriedFetch(partitions);
         waiter.await(
-                "the last committed offset for partitions " + partitions + " could be determined", timeoutMs, () -> {
-                    coordinator.locator().throwFailure();
-                    if (result[0] != null && result[0].failure() != null) {
-                        if (!result[0].failure().error().retriable()) {
-                            throw result[0].failure();
-                        }
-                        result[0] = null;
-                        asked[0] = false;
-                        return false;
-                    }
-                    if (!asked[0]) {
-                        asked[0] = coordinator.committedOffsets().sendRequest(partitions, got -> result[0] = got);
-                    }
-                    return result[0] != null && result[0].failure() == null;
-                });
+                "the last committed offset for partitions " + partitions + " could be determined",
+                timeoutMs,
+                fetch::advance);
         partitions.forEach(
-                partition -> committed.put(partition, result[0].offsets().get(partition)));
+                partition -> committed.put(partition, fetch.result.offsets().get(partition)));
         return committed;
+    }
+
+    /** A commit that is repeated after retriable errors. */
+    private final class RetriedCommit {
+        private static final long NO_RETRY = Long.MIN_VALUE;
+
+        private final Map<TopicPartition, OffsetAndMetadata> offsets;
+        private OffsetCommits.Commit attempt;
+        private long retryAtMs = NO_RETRY;
+
+        RetriedCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+            this.offsets = offsets;
+            this.attempt = coordinator.commits().begin(offsets, null);
+        }
+
+        /** Begins the next attempt when it is due. Returns whether the commit has succeeded or failed for good. */
+        boolean advance() {
+            coordinator.locator().throwFailure();
+            if (!attempt.isDone() || !attempt.isRetriable()) {
+                return attempt.isDone();
+            }
+            if (retryAtMs == NO_RETRY) {
+                // A round of the waiter lasts retry.backoff.ms, but any response ends it early.
+                retryAtMs = waiter.deadlineMs(waiter.roundMs());
+            } else if (retryAtMs <= waiter.deadlineMs(0)) {
+                retryAtMs = NO_RETRY;
+                attempt = coordinator.commits().begin(offsets, null);
+            }
+            return false;
+        }
+    }
+
+    /** A request for committed offsets that is repeated after retriable errors. */
+    private final class RetriedFetch {
+        private final Set<TopicPartition> partitions;
+        private boolean isSent;
+        private CommittedOffsets.Result result;
+
+        RetriedFetch(Set<TopicPartition> partitions) {
+            this.partitions = partitions;
+        }
+
+        /** Sends the request once the coordinator is known. Returns whether the offsets have arrived, and throws a final error. */
+        boolean advance() {
+            coordinator.locator().throwFailure();
+            if (result != null && result.failure() != null) {
+                if (!result.failure().error().retriable()) {
+                    throw result.failure();
+                }
+                result = null;
+                isSent = false;
+                // The waiter's next round is the pause before the retry.
+                return false;
+            }
+            if (!isSent) {
+                isSent = coordinator.committedOffsets().sendRequest(partitions, response -> result = response);
+            }
+            return result != null && result.failure() == null;
+        }
     }
 }

@@ -23,7 +23,9 @@ final class FetchSessionClient {
 
     private final FetcherConfig config;
     private final Map<TopicPartition, FollowedPartition> wanted = new LinkedHashMap<>();
+    /** The partitions that the next request removes from the leader's session. */
     private final Map<TopicPartition, FollowedPartition> forgotten = new LinkedHashMap<>();
+
     private List<FollowedPartition> changes = new ArrayList<>();
     private List<FollowedPartition> sent = new ArrayList<>();
     private int withoutTopicId;
@@ -49,38 +51,46 @@ final class FetchSessionClient {
     void add(FollowedPartition partition) {
         FollowedPartition before = wanted.put(partition.topicPartition(), partition);
         if (before == null) {
+            // The leader keeps a removed partition in the session until the next request.
             before = forgotten.get(partition.topicPartition());
         } else {
-            withoutTopicId -= countOf(before);
+            withoutTopicId -= countWithoutId(before);
         }
-        withoutTopicId += countOf(partition);
+        withoutTopicId += countWithoutId(partition);
         partition.wanted = true;
         if (before != null && before != partition) {
-            before.wanted = false;
-        }
-        if (before != null && before != partition && before.inSession) {
-            if (before.topicId().equals(partition.topicId())) {
-                partition.inSession = true;
-                before.inSession = false;
-            } else {
-                // Another topic of the same name: the request also removes the old one.
-                forgotten.put(partition.topicPartition(), before);
-            }
+            replace(before, partition);
         }
         if (partition.inSession) {
+            // The leader applies a request's removals last, so this one would undo the addition.
             forgotten.remove(partition.topicPartition());
         }
         markChanged(partition);
     }
 
-    private static int countOf(FollowedPartition partition) {
+    /** Replaces a partition's former role. The new one inherits its entry in the leader's session if the topic id is the same. */
+    private void replace(FollowedPartition before, FollowedPartition partition) {
+        before.wanted = false;
+        if (!before.inSession) {
+            return;
+        }
+        if (before.topicId().equals(partition.topicId())) {
+            partition.inSession = true;
+            before.inSession = false;
+        } else {
+            // Another topic of the same name: the request also removes the old one.
+            forgotten.put(partition.topicPartition(), before);
+        }
+    }
+
+    private static int countWithoutId(FollowedPartition partition) {
         return partition.topicId().equals(Uuid.ZERO_UUID) ? 1 : 0;
     }
 
     /** Does not fetch the partition from the next request on. */
     void remove(FollowedPartition partition) {
         if (wanted.remove(partition.topicPartition(), partition)) {
-            withoutTopicId -= countOf(partition);
+            withoutTopicId -= countWithoutId(partition);
             partition.wanted = false;
             if (partition.inSession) {
                 forgotten.put(partition.topicPartition(), partition);
@@ -135,6 +145,7 @@ final class FetchSessionClient {
      */
     boolean onResponse(Errors error, int responseSessionId) {
         if (error != Errors.NONE) {
+            // After other errors the id stays, so that the next full request closes the old session on the leader.
             if (error == Errors.FETCH_SESSION_ID_NOT_FOUND) {
                 sessionId = NO_SESSION;
             }
@@ -174,6 +185,7 @@ final class FetchSessionClient {
      * topic changes.
      */
     private List<FetchTopic> topicsOfChanges() {
+        // The two lists take turns, so that no request allocates one.
         List<FollowedPartition> now = changes;
         changes = sent;
         sent = now;
