@@ -42,6 +42,7 @@ public final class InSyncSet {
             return FetchOutcome.IGNORED;
         }
         PartitionLog log = partition.log();
+        // A diverging log has other records below its fetch offset, so that offset must not move the high watermark.
         if (!agrees(log, fetch)) {
             follower.onDisagreement();
             return FetchOutcome.IGNORED;

@@ -24,6 +24,7 @@ final class IsrRules {
                 remaining.add(brokerId);
             }
         }
+        // The leaving replicas still count, because the controller can elect them until it has stored the change.
         return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), remaining, leader.isr(), false);
     }
 
@@ -61,11 +62,13 @@ final class IsrRules {
             return null;
         }
         long endOffset = follower.progress().logEndOffset();
+        // A new leader's high watermark may lag. Any record below the start of its epoch may be committed already.
         if (endOffset < highWatermark || endOffset < leader.leaderEpochStartOffset() || !isAlive.test(brokerId)) {
             return null;
         }
         List<Integer> joined = new ArrayList<>(leader.isr());
         joined.add(brokerId);
+        // The joining replica counts at once, because the controller can elect it before the response arrives.
         return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), joined, joined, true);
     }
 }

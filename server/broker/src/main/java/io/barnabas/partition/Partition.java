@@ -144,6 +144,7 @@ public final class Partition {
             next = leader.with(leaderAndIsr);
         } else {
             long endOffset = newLog.logEndOffset();
+            // Now, not with the first append: followers must learn where the previous epoch ends even if none comes.
             newLog.assignEpochStartOffset(leaderAndIsr.leaderEpoch(), endOffset);
             next = current.toLeader(leaderAndIsr, localBrokerId, endOffset, nowMs.getAsLong());
             if (next.leadingSinceEpoch() == next.leaderEpoch()) {
@@ -255,6 +256,8 @@ public final class Partition {
                         "The size of the current ISR " + leader.isr() + " is insufficient to satisfy the min.isr"
                                 + " requirement of " + minimum + " for partition " + topicPartition));
             } else if (takenOverMs != NEVER && append.context().equals(AppendContext.CLIENT) && isTakenOver()) {
+                // A producer's first batches may still wait at the former leader.
+                // Its later ones must not overtake them.
                 append.context(AppendContext.CLIENT_AFTER_TAKEOVER);
             }
         }
@@ -318,9 +321,11 @@ public final class Partition {
         if (position.replicaId() >= 0
                 && position.fetchOffset() < current.localStartOffset()
                 && position.fetchOffset() >= current.logStartOffset()) {
+            // Only consumers read remote records. A follower continues where the local log starts (KIP-405).
             throw Errors.OFFSET_MOVED_TO_TIERED_STORAGE.exception();
         }
         FetchDataInfo data = null;
+        // An offset above the limit must reach the log too, which tells whether it is out of range.
         if (position.fetchOffset() != current.limit(position.isolation())) {
             data = current.tryRead(
                     position.fetchOffset(), maxBytes, position.isolation(), minOneMessage, position.prepareBytes());

@@ -378,6 +378,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
             throw new IllegalStateException("The leader of " + topicPartition + " says that the logs part at " + end
                     + ", but there is nothing to truncate");
         }
+        // If Fetch reports a divergence, the next fetch continues an incomplete truncation.
         boolean done = truncation.complete() || fetcher.versions().reportsDivergence();
         phase = done ? Phase.FETCHING : Phase.TRUNCATING;
     }

@@ -174,6 +174,7 @@ final class ReplicaFetcher {
     // ---------------------------------------------------------------- on the loop
 
     private void runCommands() {
+        // Before the queue is emptied. Otherwise a command that arrives between the two would not be run.
         scheduled.set(false);
         Runnable command;
         while ((command = commands.poll()) != null) {
@@ -264,6 +265,7 @@ final class ReplicaFetcher {
                 log.sessionRefused(error);
                 failures++;
             }
+            // No backoff after the first refusal: the leader may only have evicted the session.
             endApplying(!usable && failures > 1);
         }
 
@@ -464,6 +466,7 @@ final class ReplicaFetcher {
         if (failure != null) {
             log.applyFailed(partition, failure);
             boolean diskFailed = FollowedPartition.errorOf(failure) == Errors.KAFKA_STORAGE_ERROR;
+            // A full disk can get room again without a new role, so its partitions keep trying.
             if (diskFailed && !(failure instanceof DiskFullException)) {
                 stop(partition);
             } else {
@@ -551,6 +554,7 @@ final class ReplicaFetcher {
         activity = Activity.BACKING_OFF;
         int pause = ++backoffs;
         afterBackoff(failures, () -> {
+            // The timer of a backoff that was ended early must not end a later one.
             if (activity == Activity.BACKING_OFF && pause == backoffs) {
                 activity = Activity.IDLE;
                 proceed();

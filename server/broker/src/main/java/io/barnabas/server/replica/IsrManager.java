@@ -137,6 +137,7 @@ final class IsrManager {
         if (outcome == InSyncSet.FetchOutcome.HIGH_WATERMARK_MOVED) {
             hosted.onHighWatermark();
         }
+        // A fetch also reports the follower's log start offset, for which DeleteRecords waits.
         hosted.deleteWaits().onChange();
     }
 
@@ -190,6 +191,7 @@ final class IsrManager {
                     hosted.onIsrChange();
                 }
             }
+            // Only these errors withdraw the proposal. After others it may be stored, so its replicas must still count.
             case OPERATION_NOT_ATTEMPTED, INELIGIBLE_REPLICA -> {
                 partition.inSyncSet().onRefused(proposal);
                 LOG.info(

@@ -249,6 +249,7 @@ public final class ReplicaManager {
     private synchronized void resumeChanges() {
         List<DiskSteps.Step> ready = new ArrayList<>();
         for (TopicPartition tp : steps.takeReady()) {
+            // The stop comes first. It has dropped any earlier role, so a role that waits is newer.
             stalled.takeStop(tp).ifPresent(delete -> ready.add(stopper.stepOf(tp, delete)));
             Optional.ofNullable(waitingRoles.take(tp)).ifPresent(role -> ready.add(leaderAndIsrApplier.stepOf(role)));
         }
@@ -407,6 +408,7 @@ public final class ReplicaManager {
                 append.start(hosted);
             }
         }
+        // The operation counts this loop as one more append, so that it cannot complete before all have started.
         operation.onAppended();
     }
 
@@ -595,6 +597,7 @@ public final class ReplicaManager {
             return Errors.STALE_CONTROLLER_EPOCH;
         }
         long current = brokerEpoch.getAsLong();
+        // An ended registration stays the current one until there is another. Its roles must not lift the fence.
         if (requestBrokerEpoch != NO_BROKER_EPOCH
                 && (requestBrokerEpoch < current || requestBrokerEpoch <= endedEpoch)) {
             LOG.warn(

@@ -135,6 +135,7 @@ final class LogAppender {
         try {
             throwIfLargerThanSegment(valid.records().sizeInBytes());
             if (!group.isContinuedBy(valid.batch())) {
+                // First, because a retry would fail the check of its sequence number. It must get its original offsets.
                 Optional<BatchMetadata> duplicate =
                         fromClient ? producers.manager().findDuplicate(valid.batch()) : Optional.empty();
                 if (duplicate.isPresent()) {
@@ -216,6 +217,7 @@ final class LogAppender {
                 appendOneByOne(records);
             } else if (validBytes > 0) {
                 throwIfFull(validBytes, local.context().mayUseReserve());
+                // The byte limit of a fetch may have cut the last batch.
                 MemoryRecords whole = validBytes == records.sizeInBytes()
                         ? records
                         : new MemoryRecords(records.buffer().slice(0, validBytes));
@@ -258,6 +260,7 @@ final class LogAppender {
         producers.manager().updateMapEndOffset(rolled.baseOffset());
         producers.snapshots().take(producers.manager(), false);
         if (offsets.highWatermark() == rolled.baseOffset()) {
+            // The offset stays the same, but its position moves to the new segment.
             offsets.updateHighWatermark(local.logEndOffsetMetadata());
         }
         long flushTo = rolled.baseOffset();

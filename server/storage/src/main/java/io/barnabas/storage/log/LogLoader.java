@@ -198,9 +198,11 @@ public final class LogLoader {
         List<LogSegment> toIndex = segments.all().stream()
                 .filter(segment -> unindexed.contains(segment.baseOffset()))
                 .toList();
+        // A rebuild would cut a damaged segment, and readers would skip the hole. Such a log stays offline instead.
         for (LogSegment segment : toIndex) {
             recovery.throwIfNotIndexable(segment);
         }
+        // Before any segment is recovered, which adds epochs. An emptied file would then seem to lack only older ones.
         LostEpochs.restore(segments, checkpoint.logStartOffset(), checkpoint.recoveryPoint(), epochs, ident);
         for (LogSegment segment : toIndex) {
             recovery.rebuildIndexes(segment, !discarded.contains(segment.baseOffset()));
@@ -315,6 +317,7 @@ public final class LogLoader {
             key = keys.ring().forNewLog(context.topicPartition().topic());
             keys.store(context.logDir(), directory, key);
         }
+        // Before the orphaned indexes are deleted, because they are the sign of a missing segment.
         markGaps(indexed, baseOffsets);
         deleteOrphans(names, baseOffsets);
         if (found.isEmpty()) {

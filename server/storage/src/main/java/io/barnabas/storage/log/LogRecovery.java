@@ -185,6 +185,7 @@ final class LogRecovery {
                         from == null ? "" : " Reading from offset " + from.offset() + " on.");
             }
             done++;
+            // A power failure can also cut a segment between two batches. Only its mark tells that from compaction.
             if (recoverSegment(segment, from) > 0
                     || done < unflushed.size()
                             && marks.isAnyBetween(

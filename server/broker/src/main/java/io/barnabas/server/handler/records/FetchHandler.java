@@ -148,6 +148,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
         int quotaBytes = replicaId >= 0 ? Integer.MAX_VALUE : context.quota().maxFetchBytes();
         int maxBytes =
                 OldFetchVersions.maxBytes(version, Math.min(quotaBytes, Math.min(request.maxBytes(), fetchMaxBytes)));
+        // With a minimum above the maximum, even a full response would wait.
         int minBytes = Math.min(request.minBytes(), maxBytes);
         FetchIsolation isolation = FetchIsolation.HIGH_WATERMARK;
         if (replicaId >= 0) {
@@ -205,12 +206,11 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
                 return List.of();
             }
             if (!mayCallAuthorizer) {
-                // The topics that another request has added to the session during the wait stay active for the next
-                // one.
+                // Topics that another request has added to the session during the wait stay active for the next one.
                 active.removeIf(partition -> partition.topic() != null && !mayRead.containsKey(partition.topic()));
             }
-            // A plugin is asked only before the wait. It has no version of its rules, so all partitions are active
-            // then.
+            // A plugin is asked only before the wait.
+            // It has no version of its rules, so all partitions are active then.
             mayCallAuthorizer = !context.authorizer().mayBlock();
             // Each topic is checked once per request, also if it becomes active during the wait.
             Predicate<String> allowed = Permissions.allowed(
@@ -286,6 +286,7 @@ public final class FetchHandler implements RequestHandler<FetchRequestData> {
             FetchableTopicResponse topic = null;
             for (int i = 0; i < reads.length; i++) {
                 FetchPartition partition = wanted.get(i);
+                // isNews comes first: it must also remember the offsets of a full response, which may begin a session.
                 if (isNews(partition, reads[i]) || !incremental) {
                     topic = topicOf(response, topic, partition);
                     topic.partitions().add(partitionResponse(partition, reads[i]));

@@ -133,6 +133,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             }
         }
         operation.refuseIfNoProperTransaction(request.transactionalId());
+        // Last, because a refusal replaces an earlier one. A client without permission learns nothing else.
         if (Permissions.areChecked(context) && !hasRecordsOfBroker(context, request)) {
             operation.refuseUnauthorized(request);
         }

@@ -74,6 +74,7 @@ public final class AppendQueue implements Runnable {
     /** Appends what waits, up to a size or a marker. Runs as an event of the partition's owner. */
     @Override
     public void run() {
+        // The count is negative for a moment if refuseWaiting takes an append before add has counted it.
         int counted = Math.max(0, size.get());
         int taken = 0;
         long bytes = 0;
@@ -99,6 +100,7 @@ public final class AppendQueue implements Runnable {
             PartitionAppend.appendAll(hosted, group);
             hosted.countProducers();
         } finally {
+            // Only an append to an empty queue starts a run, so the rest needs one from here, also after a failure.
             if (size.addAndGet(-taken) > 0) {
                 hosted.executeAlways(this);
             }

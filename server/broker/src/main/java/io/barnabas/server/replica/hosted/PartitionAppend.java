@@ -340,6 +340,7 @@ public final class PartitionAppend {
             Partition target = hosted.partition();
             long highWatermark = target.log() == null ? -1 : target.log().highWatermark();
             target.appendAsLeader(batches);
+            // Before onHighWatermark: the listener must know a marker when it learns that the marker is committed.
             for (int i = 0; i < group.size(); i++) {
                 if (batches.get(i).failure() == null) {
                     group.get(i).operation.onAppended(hosted, batches.get(i).infoOrThrow());
@@ -412,6 +413,7 @@ public final class PartitionAppend {
             return;
         } catch (ApiException e) {
             error = e.error();
+            // The record errors of an unpacked batch have been counted already.
             failure = unpacked == null ? operation.withFewRecordErrors(e) : e;
         } catch (RuntimeException e) {
             LOG.error("Error processing append operation on partition {}-{}", topic, partition, e);

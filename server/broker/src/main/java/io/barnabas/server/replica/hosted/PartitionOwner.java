@@ -89,8 +89,7 @@ public final class PartitionOwner {
             }
         } else if (!waiting.isEmpty() || diskThreadsFor(event) != null) {
             // The queue can hold an event although the count was 0, because another event that was not counted yet has
-            // run
-            // in its place. The waiting event may come from this caller, so it must not be overtaken.
+            // run in its place. The waiting event may come from this caller, so it must not be overtaken.
             waiting.add(event);
             runWaiting(null);
         } else {

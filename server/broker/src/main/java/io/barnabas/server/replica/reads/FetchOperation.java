@@ -178,6 +178,7 @@ public abstract class FetchOperation {
     private void respond(ReplicaReader reader, PartitionRead[] reads) {
         reader.handleResponse(params, wanted, reads);
         onComplete(reads);
+        // After the response, because a partition becomes idle only if the fetcher has been sent its offsets.
         subscription.end(this, wanted, reads);
     }
 

@@ -77,6 +77,7 @@ public final class ReplicaReader {
             boolean isRemote = hosted != null && isOnlyRemote(hosted.partition(), position);
             long pendingBytes = isRemote ? pendingRemoteBytes : pendingLocalBytes;
             position.onRead(hosted, pendingBytes == 0 || pendingBytes < left);
+            // Before the read, so that no change between the two is lost.
             subscription.listen(position, hosted == null ? null : hosted.fetchWaits(params.isolation()));
             reads[i] = read(hosted, position, Math.min(position.maxBytes(), left), minOneMessage);
             FetchDataInfo.Pending pending = reads[i].pending();
@@ -101,6 +102,7 @@ public final class ReplicaReader {
      */
     int readableBytes(FetchPartition position, FetchParams params) {
         HostedPartition hosted = partitions.get(position.topic(), position.partition());
+        // Records that were not ready exist too, but must not end the wait before they can be read.
         if (params.minBytes() <= 1 && !position.wasPending() && hasRecords(hosted, position)) {
             return 1;
         }
@@ -224,6 +226,7 @@ public final class ReplicaReader {
     }
 
     private LogReadInfo readRecords(Partition partition, FetchPartition position, int maxBytes, boolean minOneMessage) {
+        // A throttled follower gets no records, but must still learn of errors, offsets and a diverging log.
         boolean heldBack = isHeldBack(partition, position);
         return partition
                 .read(position, heldBack ? 0 : maxBytes, minOneMessage && !heldBack)

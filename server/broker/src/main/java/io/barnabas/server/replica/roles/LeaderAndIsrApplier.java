@@ -282,7 +282,9 @@ public final class LeaderAndIsrApplier {
             return Errors.INCONSISTENT_TOPIC_ID;
         }
         int known = Math.max(hosted == null ? -1 : hosted.partition().state().leaderEpoch(), waiting.leaderEpoch(tp));
+        // The same epoch passes, because the controller repeats a role to confirm it or to change its replicas.
         if (state.leaderEpoch() < known) {
+            // Apache Kafka answers an old leader epoch with this error too.
             return Errors.STALE_CONTROLLER_EPOCH;
         }
         return state.replicas().contains(brokerId) ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION;
@@ -308,6 +310,7 @@ public final class LeaderAndIsrApplier {
     private Errors changeRole(HostedPartition hosted, Uuid topicId, boolean isNew, LeaderAndIsrState leaderAndIsr) {
         Partition partition = hosted.partition();
         PartitionLog logBefore = partition.log();
+        // Before any wait for the disk: a fence that comes meanwhile is newer than this role, and must stay.
         int fences = hosted.fences();
         try {
             PartitionLog log = damaged.logFor(
@@ -327,6 +330,7 @@ public final class LeaderAndIsrApplier {
                     partition.makeLeader(leaderAndIsr, log);
                 } else {
                     if (leaderAndIsr.leaderEpoch() - log.latestEpoch().orElse(0) >= LeaderAndIsr.DOUBTFUL_EPOCH_GAP) {
+                        // Such a gap marks an election after which the leader may lack acknowledged records.
                         log.doubtTail();
                     }
                     partition.makeFollower(leaderAndIsr, log);

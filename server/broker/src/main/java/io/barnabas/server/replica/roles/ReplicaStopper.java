@@ -115,6 +115,7 @@ public final class ReplicaStopper {
             return;
         }
         boolean sameTopic = hosted == null || hosted.mayBe(topicId);
+        // The epoch of a topic that was created again, or is being deleted, cannot be compared with the replica's.
         int epoch = sameTopic && state.leader() != LeaderAndIsr.LEADER_DURING_DELETE ? state.leaderEpoch() : NO_EPOCH;
         if (steps.run(List.of(stepOf(new Stop(tp, false, epoch)))).get(0) == Errors.NONE) {
             LOG.info(
