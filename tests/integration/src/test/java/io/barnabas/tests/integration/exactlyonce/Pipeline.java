@@ -202,19 +202,22 @@ public final class Pipeline implements AutoCloseable {
                 .forEach((partition, records) ->
                         records.forEach(record -> ends.merge(partition.partition(), record.offset() + 1, Math::max)));
         Map<Integer, Long> offsets = new TreeMap<>();
-        Await.until(
-                stage.group() + " has read to " + ends,
-                LIMIT,
-                () -> {
-                    stage.tend();
-                    offsets.clear();
-                    ClusterAdmin.get(admin.admin()
-                                    .listConsumerGroupOffsets(stage.group())
-                                    .partitionsToOffsetAndMetadata())
-                            .forEach((partition, offset) -> offsets.put(partition.partition(), offset.offset()));
-                    return offsets.equals(ends);
-                },
-                () -> "it has committed " + offsets + "\n" + state());
+        // The producer has a fixed rate, so a slow machine has a backlog of any size. Only a standstill is a failure.
+        while (!offsets.equals(ends)) {
+            Map<Integer, Long> before = Map.copyOf(offsets);
+            Await.until(
+                    stage.group() + " gets nearer to " + ends,
+                    LIMIT,
+                    () -> {
+                        stage.tend();
+                        ClusterAdmin.get(admin.admin()
+                                        .listConsumerGroupOffsets(stage.group())
+                                        .partitionsToOffsetAndMetadata())
+                                .forEach((partition, offset) -> offsets.put(partition.partition(), offset.offset()));
+                        return !offsets.equals(before);
+                    },
+                    () -> "it has committed " + offsets + "\n" + state());
+        }
         return offsets;
     }
 
