@@ -68,13 +68,14 @@ final class FetchSessionClient {
         markChanged(partition);
     }
 
-    /** Replaces a partition's former role. The new one inherits its entry in the leader's session if the topic id is the same. */
+    /** Replaces a partition's former role. The new one inherits its entry in the leader's session if that has the same key. */
     private void replace(FollowedPartition before, FollowedPartition partition) {
         before.wanted = false;
         if (!before.inSession) {
             return;
         }
-        if (before.topicId().equals(partition.topicId())) {
+        // A session by name has one entry for both ids. Removing the old one would remove the new one too.
+        if (!FetcherVersions.isByTopicId(version) || before.topicId().equals(partition.topicId())) {
             partition.inSession = true;
             before.inSession = false;
         } else {

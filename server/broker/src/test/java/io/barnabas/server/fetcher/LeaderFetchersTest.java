@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualLoop;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.protocol.ApiException;
@@ -275,6 +276,26 @@ class LeaderFetchersTest {
 
         // Then
         assertEquals(1, broker.owned.get(orders(0)).log.logEndOffset());
+    }
+
+    @Test
+    void shouldNotForgetByNameAPartitionThatGetsATopicId() {
+        // Given
+        broker.become(orders(0), 2, 0, Uuid.ZERO_UUID);
+        broker.become(new TopicPartition("old", 0), 2, 0, Uuid.ZERO_UUID);
+        broker.loop.run();
+        broker.link().respond(response());
+        broker.link().respond(response());
+
+        // When
+        broker.become(orders(0), 2, 0, FetcherFixture.ORDERS);
+        broker.loop.run();
+        broker.link().respond(response());
+
+        // Then
+        assertEquals(12, broker.link().version);
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
+        assertEquals(List.of(), broker.link().forgotten());
     }
 
     @Test
