@@ -26,6 +26,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
@@ -77,6 +78,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     private final ConnectionMetrics metrics;
     private final ConnectionTimer timer;
     private final UnsentResponses unsent;
+    private final ChannelPromise released;
 
     private final ResponseOrderer orderer = new ResponseOrderer();
     private final ActivityWatch watch = new ActivityWatch();
@@ -111,6 +113,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         this.metrics = services.metrics().ofConnection(channel.eventLoop(), listener.listenerName());
         this.timer = new ConnectionTimer(services.handlers().observer(), services.time());
         this.unsent = new UnsentResponses(channel, services.memory(), timer);
+        this.released = channel.newPromise();
     }
 
     @Override
@@ -159,9 +162,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        release();
-        metrics.onClosed();
-        services.sweeperOf(channel.eventLoop()).remove(this);
+        released.addListener(done -> {
+            metrics.onClosed();
+            services.sweeperOf(channel.eventLoop()).remove(this);
+        });
+        if (outlivesSocket() && hasWaitingRequests() && gate.isPrincipalKnown()) {
+            beginRequests();
+        } else {
+            release();
+        }
         ctx.fireChannelInactive();
     }
 
@@ -171,8 +180,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             gate.onHandshake(handshake);
         } else if (event == SslCloseCompletionEvent.SUCCESS) {
             // Some clients keep the socket open until the broker closes it.
-            state = state.onEndedByClient();
-            beginRequests();
+            onEndedByClient();
         } else if (event == ChannelInputShutdownEvent.INSTANCE) {
             onEndOfInput();
         }
@@ -184,13 +192,35 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
      * must still begin.
      */
     private void onEndOfInput() {
-        if (state.beginsRequests() && (accumulator.bufferedBytes() > 0 || memory.hasPostponed())) {
-            state = state.onEndedByClient();
-            beginRequests();
+        if (state.beginsRequests() && hasWaitingRequests()) {
+            onEndedByClient();
         } else {
             maybeFlush();
             close();
         }
+    }
+
+    private void onEndedByClient() {
+        state = state.onEndedByClient();
+        channel.attr(AcceptGate.RELEASED).set(released);
+        beginRequests();
+    }
+
+    private boolean hasWaitingRequests() {
+        return accumulator.bufferedBytes() > 0 || memory.hasPostponed();
+    }
+
+    /**
+     * Whether requests still begin although the socket is closed. A client that has closed its socket answers any further byte with a
+     * reset, even the end of TLS, and Netty may then close the channel. A reset without an orderly end before it drops the requests.
+     */
+    private boolean outlivesSocket() {
+        return state == ConnectionState.ENDED_BY_CLIENT && !channel.isActive();
+    }
+
+    /** Whether the client must read responses before its next request begins. */
+    private boolean waitsForClient() {
+        return !channel.isWritable() && !outlivesSocket();
     }
 
     @Override
@@ -282,7 +312,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         muteFor(request.throttle());
         watch.onActivity();
         for (InFlightRequest done = orderer.poll(); done != null; done = orderer.poll()) {
-            if (state.isClosed() || !channel.isActive() || !write(done)) {
+            if (state.isClosed() || !write(done)) {
                 timer.onNotWritten(done);
             }
         }
@@ -325,7 +355,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     /** Closes the connection if it is stalled or idle. The {@link ConnectionSweeper} calls it periodically. */
     void sweep(long elapsedNs) {
         boolean waitsForUs = waitsForBroker();
-        if ((waitsForUs || memory.hasPostponed()) && channel.isWritable()) {
+        if ((waitsForUs || memory.hasPostponed()) && !waitsForClient()) {
             watch.onActivity();
         }
         if (watch.isStalled(elapsedNs, waitsForUs ? 0 : memory.heldBytes(), receivedBytes) && memory.isInTheWay()) {
@@ -497,7 +527,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
                 && !gate.isBusy()
                 && !memory.waitsForHeap()
                 && outstanding < MAX_IN_FLIGHT
-                && channel.isWritable()
+                && !waitsForClient()
                 && (outstanding == 0 || accumulator.hasReservation() || !memory.isExceeded());
     }
 
@@ -536,6 +566,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
             return false;
         }
         if (request.response() == null) {
+            return false;
+        }
+        if (!channel.isActive()) {
+            // Like Apache Kafka, drop the requests behind a response that cannot be sent.
+            close();
             return false;
         }
         RuntimeException failure = encode(request, request.response());
@@ -596,6 +631,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         if (!state.isClosed()) {
             state = state.onClose();
             services.sweeperOf(channel.eventLoop()).muted().remove(mute);
+            released.setSuccess();
             memory.close();
             accumulator.close();
             timer.onFlushed();

@@ -1,11 +1,15 @@
 package io.barnabas.server.network;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.message.MetadataResponseData;
+import io.barnabas.common.message.ProduceResponseData;
+import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.common.security.tls.TlsConfig;
@@ -29,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code scripts/test-certificates} makes the certificate. */
 @Timeout(60)
@@ -62,14 +66,22 @@ class TlsConnectionTest {
                 ListenerPlugins.NONE);
     }
 
-    /** A producer with acks=0 closes its connection at once, also if the disk is slow. */
+    /**
+     * A producer with acks=0 closes its connection at once, also if the disk is slow. Its kernel then resets the connection when the
+     * broker sends anything: a response, or the end of TLS.
+     */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldBeginTheRequestsOfAClientThatHasClosedItsSocket(boolean usesTls) throws Exception {
+    @CsvSource({
+        "best, false, false", "best, false, true", "best, true, false",
+        "nio, false, false", "nio, false, true", "nio, true, false"
+    })
+    void shouldBeginTheRequestsOfAClientThatHasClosedItsSocket(String transport, boolean usesTls, boolean answersFirst)
+            throws Exception {
         // Given
         int requests = 20;
         BlockingQueue<RequestContext> begun = new LinkedBlockingQueue<>();
         try (TestSocketServer broker = new TestSocketServer.Builder()
+                        .transport(transport.equals("nio") ? NetworkTransport.nio() : NetworkTransport.best())
                         .security(usesTls ? security() : ListenerSecurity.PLAINTEXT)
                         .with(ApiKeys.PRODUCE, false, (context, request) -> begun.add(context))
                         .start();
@@ -87,12 +99,47 @@ class TlsConnectionTest {
             for (int i = 1; i <= requests; i++) {
                 RequestContext next = begun.poll(10, TimeUnit.SECONDS);
                 assertNotNull(next, "request " + i);
-                if (i == 1) {
+                if (i <= 2) {
                     // Meanwhile the broker sees the end of the connection, while the other requests are still waiting.
-                    assertNull(begun.poll(200, TimeUnit.MILLISECONDS), "the second request waits for the first");
+                    assertNull(begun.poll(200, TimeUnit.MILLISECONDS), "a request waits for the one before");
+                    assertEquals(1, broker.connectionCount(), "the connection counts while it has requests");
                 }
-                next.noResponse();
+                if (i == 1 && answersFirst) {
+                    next.respond(new ProduceResponseData());
+                } else {
+                    next.noResponse();
+                }
             }
+            Await.until("the end of the connection", () -> broker.connectionCount() == 0);
+        }
+    }
+
+    @Test
+    void shouldDropTheRequestsBehindAResponseThatCannotBeSent() throws Exception {
+        // Given
+        int requests = 20;
+        BlockingQueue<RequestContext> begun = new LinkedBlockingQueue<>();
+        try (TestSocketServer broker = new TestSocketServer.Builder()
+                .with(ApiKeys.PRODUCE, false, (context, request) -> begun.add(context))
+                .start()) {
+            try (TestClient client = broker.connect()) {
+                client.requestMetadata(0);
+                for (int i = 1; i <= requests; i++) {
+                    client.send(TestClient.produce(i, 100));
+                }
+            }
+
+            // When the broker answers until it has noticed the reset
+            for (boolean connected = true; connected && broker.connectionCount() > 0; ) {
+                RequestContext next = begun.poll(10, TimeUnit.MILLISECONDS);
+                if (next != null) {
+                    connected = next.isConnected();
+                    next.respond(new ProduceResponseData());
+                }
+            }
+
+            // Then no further request holds the connection
+            Await.until("the end of the connection", () -> broker.connectionCount() == 0);
         }
     }
 

@@ -1,9 +1,12 @@
 package io.barnabas.server.network.listener;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.barnabas.server.quota.ConnectionRateQuota;
 import io.barnabas.storage.space.FileDescriptors;
 import io.barnabas.storage.space.FileDescriptors.Use;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.AttributeKey;
@@ -30,6 +33,8 @@ public final class AcceptGate extends ChannelInboundHandlerAdapter {
      * out of order.
      */
     public static final AttributeKey<Long> NUMBER = AttributeKey.valueOf(AcceptGate.class, "number");
+    /** Set on a connection whose requests may outlive its socket. It counts against the limits until this future is done. */
+    public static final AttributeKey<ChannelFuture> RELEASED = AttributeKey.valueOf(AcceptGate.class, "released");
 
     private static final AtomicLong ACCEPTED = new AtomicLong();
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.DataPlaneAcceptor");
@@ -125,7 +130,8 @@ public final class AcceptGate extends ChannelInboundHandlerAdapter {
         connection.attr(NUMBER).set(ACCEPTED.incrementAndGet());
         connection.closeFuture().addListener(future -> {
             FileDescriptors.PROCESS.release();
-            quotas.remove(listener, address, heapBytes);
+            requireNonNullElse(connection.attr(RELEASED).get(), connection.closeFuture())
+                    .addListener(released -> quotas.remove(listener, address, heapBytes));
         });
         if (fromBroker && quotas.isExceeded()) {
             closeIdleClient.run();
