@@ -319,6 +319,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         if (flushState == FlushState.WRITTEN && !activity.isReading()) {
             flushState = flushState.onScheduled();
             channel.eventLoop().execute(this);
+        } else if (state.isDraining()) {
+            // The last request may have had no response, so that no flush follows.
+            maybeFlush();
         }
     }
 

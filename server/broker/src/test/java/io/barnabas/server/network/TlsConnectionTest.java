@@ -143,6 +143,27 @@ class TlsConnectionTest {
         }
     }
 
+    @Test
+    void shouldCloseWhenTheLastRequestEndsWithoutAResponse() throws Exception {
+        // Given
+        BlockingQueue<RequestContext> begun = new LinkedBlockingQueue<>();
+        try (TestSocketServer broker = new TestSocketServer.Builder()
+                        .security(security())
+                        .with(ApiKeys.PRODUCE, true, (context, request) -> begun.add(context))
+                        .start();
+                TestClient client = new TestClient(
+                        TlsContext.forClient(tls()).newClientSocket(new StaysOpen(broker.port()), "localhost"))) {
+            client.send(TestClient.produce(1, 100));
+            client.socket.shutdownOutput();
+            RequestContext last = begun.take();
+            assertNull(begun.poll(200, TimeUnit.MILLISECONDS), "meanwhile the broker sees the end of TLS");
+            // When
+            last.noResponse();
+            // Then
+            Await.until("the end of the connection", () -> broker.connectionCount() == 0);
+        }
+    }
+
     /** The JDK ends TLS and the socket below it together. Here only TLS ends. */
     private static final class StaysOpen extends Socket {
         StaysOpen(int port) throws IOException {
