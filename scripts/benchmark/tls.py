@@ -8,7 +8,7 @@ import loads
 from servers import REPO, free_port
 
 PASSWORD = "benchmark"
-TCNATIVE = "2.0.85.Final"
+TCNATIVE = "2.0.86.Final"
 
 
 class TlsListener:
