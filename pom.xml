@@ -75,8 +75,9 @@
     <!-- config/components/s3.xml must have the same version. -->
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <cel.version>0.15.0</cel.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <curator.version>5.9.0</curator.version>
-    <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
+    <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <!-- SQL on topics. config/components/sql.xml installs the same versions. -->
     <flink.version>2.2.1</flink.version>
     <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
@@ -248,6 +249,12 @@
         <groupId>io.dropwizard.metrics</groupId>
         <artifactId>metrics-core</artifactId>
         <version>${dropwizard-metrics.version}</version>
+      </dependency>
+      <!-- ZooKeeper brings an older release. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <!-- JSON: message specs at build time, znodes at run time. -->
       <dependency>
