@@ -68,10 +68,36 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Only for the order of the build: OwnWordsIT reads the jars that this module gathers. -->
+    <!-- Only for the order of the build: OwnWordsIT and BenchmarkSourcesIT read the jars that these three modules gather. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-distribution</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-tests-apache-kafka</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>barnabas-tests-apache-kafka-4.4.0</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
