@@ -161,6 +161,12 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <!-- TestCertificates needs it. -->
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-pkitesting</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- A real server for SearchServerIT. -->
         <dependency>
           <groupId>org.opensearch</groupId>

@@ -227,4 +227,24 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The step that generates the messages would download these 11 MB for bin/quickstart.sh, too. -->
+    <profile>
+      <id>test-libraries</id>
+      <activation>
+        <property>
+          <name>!quickstart</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Issues the certificates of TestCertificates. It uses Bouncy Castle, but does not install it as a security provider. -->
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-pkitesting</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

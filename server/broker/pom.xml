@@ -76,6 +76,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- TestCertificates needs it. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-pkitesting</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-storage</artifactId>

@@ -31,6 +31,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- TestCertificates needs it. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-pkitesting</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Only the order of the build: the tests run the examples as processes. -->
     <dependency>
       <groupId>com.example</groupId>

@@ -32,6 +32,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- TestCertificates needs it. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-pkitesting</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- SteadyProducer. -->
     <dependency>
       <groupId>io.barnabas</groupId>

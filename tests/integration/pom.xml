@@ -103,6 +103,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- TestCertificates needs it. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-pkitesting</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

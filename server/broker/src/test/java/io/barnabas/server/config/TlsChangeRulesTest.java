@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.ApiException;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,36 +36,24 @@ class TlsChangeRulesTest {
     private static Path dir;
 
     @BeforeAll
-    static void makeCertificates() throws IOException, InterruptedException {
-        keytool("present", "CN=broker", "dns:broker,dns:other");
-        keytool("renewed", "CN=broker", "dns:broker,dns:other,dns:third");
-        keytool("fewer", "CN=broker", "dns:broker");
-        keytool("foreign", "CN=somebody", "dns:broker,dns:other");
+    static void makeCertificates() throws Exception {
+        selfSigned("present", "CN=broker", "broker", "other");
+        selfSigned("renewed", "CN=broker", "broker", "other", "third");
+        selfSigned("fewer", "CN=broker", "broker");
+        selfSigned("foreign", "CN=somebody", "broker", "other");
     }
 
-    private static void keytool(String name, String subject, String alternativeNames)
-            throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-J-XX:TieredStopAtLevel=1",
-                        "-genkeypair",
-                        "-keyalg",
-                        "EC",
-                        "-dname",
-                        subject,
-                        "-ext",
-                        "san=" + alternativeNames,
-                        "-storetype",
-                        "PKCS12",
-                        "-keystore",
-                        file(name),
-                        "-storepass",
-                        "store-password")
-                .redirectErrorStream(true)
-                .start();
-        process.getInputStream().readAllBytes();
-        assertEquals(0, process.waitFor());
+    private static void selfSigned(String name, String subject, String... hosts) throws Exception {
+        CertificateBuilder builder = new CertificateBuilder().subject(subject).setIsCertificateAuthority(true);
+        List.of(hosts).forEach(builder::addSanDnsName);
+        X509Bundle bundle = builder.buildSelfSigned();
+        char[] password = "store-password".toCharArray();
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("mykey", bundle.getKeyPair().getPrivate(), password, bundle.getCertificatePath());
+        try (OutputStream out = Files.newOutputStream(Path.of(file(name)))) {
+            store.store(out, password);
+        }
     }
 
     private static String file(String name) {

@@ -62,7 +62,7 @@ final class SecuredListeners implements AutoCloseable {
             aliceKeyTab = kerberos.keyTab("alice").toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (GeneralSecurityException | KrbException | InterruptedException e) {
+        } catch (GeneralSecurityException | KrbException e) {
             throw new IllegalStateException("The certificates and keys could not be made", e);
         }
     }

@@ -34,7 +34,7 @@ public final class TestSecurity {
             trustStore = certificates.trustStore(Format.PKCS12);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (GeneralSecurityException | InterruptedException e) {
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("The certificates could not be made", e);
         }
     }

@@ -1,7 +1,8 @@
 package io.barnabas.common.security.tls;
 
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,22 +11,24 @@ import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 
 /**
- * Certificates for tests, made by the JDK's keytool. One authority issues them all. A test that needs a certificate that
- * nobody trusts makes a second authority. Each certificate takes about half a second: share them among the tests of a
- * class.
+ * Certificates for tests. One authority issues them all. A test that needs a certificate that nobody trusts makes a second
+ * authority. A module that uses this class must depend on netty-pkitesting itself, because a test jar passes on no dependencies.
  */
 public final class TestCertificates {
     /** The password of all key stores, trust stores and keys. PEM files have none. */
     public static final String PASSWORD = "test-password";
-
-    private static final String AUTHORITY = "authority";
 
     /** The type of a file, by its name in {@code ssl.keystore.type}. */
     public enum Format {
@@ -35,17 +38,22 @@ public final class TestCertificates {
     }
 
     private final Path dir;
-    private final Path issued;
+    private final X509Bundle authority;
+    private final Map<String, X509Bundle> issued = new HashMap<>();
 
     /**
      * Makes the authority.
      *
      * @param dir an existing folder for all files of this authority
      */
-    public TestCertificates(Path dir) throws IOException, InterruptedException {
+    public TestCertificates(Path dir) throws GeneralSecurityException {
         this.dir = dir;
-        this.issued = dir.resolve("issued.p12");
-        keytool("-alias", AUTHORITY, "-dname", "CN=Test authority", "-ext", "bc:c");
+        try {
+            authority =
+                    builder("CN=Test authority").setIsCertificateAuthority(true).buildSelfSigned();
+        } catch (Exception e) {
+            throw new GeneralSecurityException(e);
+        }
     }
 
     /**
@@ -53,30 +61,40 @@ public final class TestCertificates {
      *
      * @param name names the certificate and its files
      * @param distinguishedName as in {@code CN=broker, O=Test}
-     * @param hosts host names and IPv4 addresses for which it is valid
+     * @param hosts host names, which may have a wildcard, and IPv4 addresses for which it is valid
      */
     public TestCertificates issue(String name, String distinguishedName, String... hosts)
-            throws IOException, InterruptedException {
-        List<String> options = new ArrayList<>(
-                List.of("-alias", name, "-dname", distinguishedName, "-signer", AUTHORITY, "-signerkeypass", PASSWORD));
-        if (hosts.length > 0) {
-            options.add("-ext");
-            options.add("san="
-                    + String.join(
-                            ",",
-                            Arrays.stream(hosts)
-                                    .map(host -> (host.matches("[0-9.]+") ? "ip:" : "dns:") + host)
-                                    .toList()));
+            throws GeneralSecurityException {
+        CertificateBuilder builder = builder(distinguishedName);
+        GeneralName[] names = Arrays.stream(hosts)
+                .map(host ->
+                        new GeneralName(host.matches("[0-9.]+") ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                .toArray(GeneralName[]::new);
+        try {
+            if (names.length > 0) {
+                // The builder's addSanDnsName fails on a wildcard.
+                builder.addExtensionOctetString(
+                        Extension.subjectAlternativeName.getId(), false, new GeneralNames(names).getEncoded());
+            }
+            issued.put(name, builder.buildIssuedBy(authority));
+        } catch (Exception e) {
+            throw new GeneralSecurityException(e);
         }
-        keytool(options.toArray(new String[0]));
         return this;
+    }
+
+    private static CertificateBuilder builder(String distinguishedName) {
+        // The default is one day, and a soak can run for longer.
+        return new CertificateBuilder()
+                .ecp256()
+                .subject(distinguishedName)
+                .notAfter(Instant.now().plus(Duration.ofDays(3650)));
     }
 
     /** Writes the key and the certificate chain with this name to a file, and returns it. */
     public Path keyStore(String name, Format format) throws IOException, GeneralSecurityException {
-        KeyStore all = load();
-        Key key = all.getKey(name, PASSWORD.toCharArray());
-        Certificate[] chain = all.getCertificateChain(name);
+        Key key = issued.get(name).getKeyPair().getPrivate();
+        Certificate[] chain = issued.get(name).getCertificatePathWithRoot();
         if (format == Format.PEM) {
             return write(name, pem("PRIVATE KEY", key.getEncoded()) + pem(chain));
         }
@@ -87,21 +105,12 @@ public final class TestCertificates {
 
     /** Writes the authority's certificate to a file, and returns it. */
     public Path trustStore(Format format) throws IOException, GeneralSecurityException {
-        Certificate authority = load().getCertificate(AUTHORITY);
         if (format == Format.PEM) {
-            return write("trusted", pem(authority));
+            return write("trusted", pem(authority.getCertificate()));
         }
         KeyStore store = empty(format);
-        store.setCertificateEntry(AUTHORITY, authority);
+        store.setCertificateEntry("authority", authority.getCertificate());
         return write("trusted", format, store);
-    }
-
-    private KeyStore load() throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(Format.PKCS12.name());
-        try (InputStream file = Files.newInputStream(issued)) {
-            store.load(file, PASSWORD.toCharArray());
-        }
-        return store;
     }
 
     private static KeyStore empty(Format format) throws IOException, GeneralSecurityException {
@@ -135,36 +144,5 @@ public final class TestCertificates {
         String lines = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
                 .encodeToString(content);
         return "-----BEGIN " + type + "-----\n" + lines + "\n-----END " + type + "-----\n";
-    }
-
-    private void keytool(String... options) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-J-XX:TieredStopAtLevel=1",
-                "-J-XX:+UseSerialGC",
-                // The default of 10,000 rounds slows down every use of the file.
-                "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
-                "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
-                "-J-Dkeystore.pkcs12.macIterationCount=1",
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-validity",
-                "3650",
-                "-storetype",
-                Format.PKCS12.name(),
-                "-keystore",
-                issued.toString(),
-                "-storepass",
-                PASSWORD));
-        command.addAll(List.of(options));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        process.getOutputStream().close();
-        String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException("keytool failed: " + told);
-        }
     }
 }
