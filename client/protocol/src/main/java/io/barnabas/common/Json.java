@@ -1,15 +1,25 @@
 package io.barnabas.common;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
- * A small reader and writer of JSON for code that runs when a process starts. Loading a data-binding library would take
- * longer than all other work of that code.
+ * Reads and writes JSON with Jackson's streaming API. This code runs when a process starts, and loading an ObjectMapper
+ * would take longer than all other work of its callers.
  *
  * <p>Values are Map (in order), List, String, Number (Long or Double), Boolean and null. It also writes byte arrays, as
  * Base64, and other objects as their text.
@@ -17,13 +27,24 @@ import java.util.Map;
 public final class Json {
     private static final int MAX_DEPTH = 32;
 
-    private final String text;
-    private int at;
-    private int depth;
+    private static final JsonFactory FACTORY = new JsonFactoryBuilder()
+            // Znodes that were edited by hand may have these mistakes.
+            .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+            .enable(JsonReadFeature.ALLOW_LEADING_ZEROS_FOR_NUMBERS)
+            .enable(JsonReadFeature.ALLOW_LEADING_PLUS_SIGN_FOR_NUMBERS)
+            .enable(JsonReadFeature.ALLOW_LEADING_DECIMAL_POINT_FOR_NUMBERS)
+            .enable(JsonReadFeature.ALLOW_TRAILING_DECIMAL_POINT_FOR_NUMBERS)
+            // The shared table would keep the names from untrusted input, and refuse names whose hashes collide.
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            // The input is in memory already, so its size bounds these lengths.
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
-    private Json(String text) {
-        this.text = text;
-    }
+    private Json() {}
 
     /**
      * Reads an object.
@@ -51,15 +72,16 @@ public final class Json {
         if (data == null) {
             throw new IllegalArgumentException(source + " holds no data");
         }
-        Json json = new Json(new String(data, StandardCharsets.UTF_8));
-        try {
-            Object value = json.value();
-            json.skipBlanks();
-            if (json.at != json.text.length()) {
-                throw new IllegalArgumentException("more follows at " + json.at);
+        // From bytes, Jackson would refuse invalid UTF-8, and accept UTF-16.
+        String text = unescapeSurrogates(new String(data, StandardCharsets.UTF_8));
+        try (JsonParser parser = FACTORY.createParser(text.toCharArray())) {
+            parser.nextToken();
+            Object value = read(parser, 1);
+            if (parser.nextToken() != null) {
+                throw new IllegalArgumentException("more follows the value");
             }
             return value;
-        } catch (IllegalArgumentException | StringIndexOutOfBoundsException e) {
+        } catch (IllegalArgumentException | IOException e) {
             throw new IllegalArgumentException(source + " holds no JSON: " + shortened(data), e);
         }
     }
@@ -71,9 +93,13 @@ public final class Json {
 
     /** Writes an object without blanks, in the order of the map. */
     public static String text(Map<String, ?> object) {
-        StringBuilder out = new StringBuilder(128);
-        write(out, object);
-        return out.toString();
+        StringWriter text = new StringWriter(128);
+        try (JsonGenerator out = FACTORY.createGenerator(text)) {
+            write(out, object);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
     }
 
     private static String shortened(byte[] data) {
@@ -81,179 +107,69 @@ public final class Json {
         return data.length > 200 ? text + "..." : text;
     }
 
-    private static void write(StringBuilder out, Object value) {
+    /** In a name, Jackson refuses half a surrogate pair if it is escaped. JSON allows that. */
+    private static String unescapeSurrogates(String text) {
+        if (!text.contains("\\u")) {
+            return text;
+        }
+        // The first alternative skips an escaped backslash.
+        return Pattern.compile("\\\\\\\\|\\\\u([dD][89a-fA-F]\\p{XDigit}{2})")
+                .matcher(text)
+                .replaceAll(m -> m.group(1) == null ? "$0" : Character.toString(Integer.parseInt(m.group(1), 16)));
+    }
+
+    private static void write(JsonGenerator out, Object value) throws IOException {
         if (value == null || value instanceof Number || value instanceof Boolean) {
-            out.append(value);
+            out.writeRawValue(String.valueOf(value));
         } else if (value instanceof Map<?, ?> map) {
-            char separator = '{';
+            out.writeStartObject();
             for (Map.Entry<?, ?> entry : map.entrySet()) {
-                quote(out.append(separator), entry.getKey().toString());
-                write(out.append(':'), entry.getValue());
-                separator = ',';
+                out.writeFieldName(entry.getKey().toString());
+                write(out, entry.getValue());
             }
-            out.append(map.isEmpty() ? "{}" : "}");
+            out.writeEndObject();
         } else if (value instanceof Iterable<?> list) {
-            char separator = '[';
+            out.writeStartArray();
             for (Object element : list) {
-                write(out.append(separator), element);
-                separator = ',';
+                write(out, element);
             }
-            out.append(separator == '[' ? "[]" : "]");
+            out.writeEndArray();
         } else if (value instanceof byte[] bytes) {
-            quote(out, Base64.getEncoder().encodeToString(bytes));
+            out.writeBinary(bytes);
         } else {
-            quote(out, value.toString());
+            out.writeString(value.toString());
         }
     }
 
-    private static void quote(StringBuilder out, String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                case '\b' -> out.append("\\b");
-                case '\f' -> out.append("\\f");
-                default -> {
-                    if (c < ' ') {
-                        out.append(String.format("\\u%04X", (int) c));
-                    } else {
-                        out.append(c);
-                    }
-                }
-            }
+    private static Object read(JsonParser parser, int depth) throws IOException {
+        if (!parser.hasCurrentToken()) {
+            throw new IllegalArgumentException("no value");
         }
-        out.append('"');
-    }
-
-    private Object value() {
-        skipBlanks();
-        if (++depth > MAX_DEPTH) {
+        if (depth > MAX_DEPTH) {
             throw new IllegalArgumentException("nested deeper than " + MAX_DEPTH);
         }
-        Object value =
-                switch (text.charAt(at)) {
-                    case '{' -> members();
-                    case '[' -> elements();
-                    case '"' -> string();
-                    case 't' -> literal("true", true);
-                    case 'f' -> literal("false", false);
-                    case 'n' -> literal("null", null);
-                    default -> number();
-                };
-        depth--;
-        return value;
-    }
-
-    private Map<String, Object> members() {
-        Map<String, Object> map = new LinkedHashMap<>();
-        at++;
-        if (next() == '}') {
-            at++;
-            return map;
-        }
-        while (true) {
-            skipBlanks();
-            expect('"');
-            String key = string();
-            next();
-            expect(':');
-            at++;
-            map.put(key, value());
-            if (next() == ',') {
-                at++;
-            } else {
-                expect('}');
-                at++;
-                return map;
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> {
+                Map<String, Object> map = new LinkedHashMap<>();
+                while (parser.nextToken() != JsonToken.END_OBJECT) {
+                    String name = parser.currentName();
+                    parser.nextToken();
+                    map.put(name, read(parser, depth + 1));
+                }
+                yield map;
             }
-        }
-    }
-
-    private List<Object> elements() {
-        List<Object> list = new ArrayList<>();
-        at++;
-        if (next() == ']') {
-            at++;
-            return list;
-        }
-        while (true) {
-            list.add(value());
-            if (next() == ',') {
-                at++;
-            } else {
-                expect(']');
-                at++;
-                return list;
+            case START_ARRAY -> {
+                List<Object> list = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    list.add(read(parser, depth + 1));
+                }
+                yield list;
             }
-        }
-    }
-
-    private String string() {
-        StringBuilder out = new StringBuilder();
-        at++;
-        while (true) {
-            char c = text.charAt(at++);
-            if (c == '"') {
-                return out.toString();
-            }
-            out.append(c == '\\' ? escaped() : c);
-        }
-    }
-
-    private char escaped() {
-        char c = text.charAt(at++);
-        return switch (c) {
-            case 'n' -> '\n';
-            case 'r' -> '\r';
-            case 't' -> '\t';
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case '"', '\\', '/' -> c;
-            case 'u' -> {
-                at += 4;
-                yield (char) Integer.parseInt(text.substring(at - 4, at), 16);
-            }
-            default -> throw new IllegalArgumentException("unknown escape \\" + c);
+            case VALUE_NUMBER_INT -> Long.valueOf(parser.getText());
+            case VALUE_NUMBER_FLOAT -> Double.valueOf(parser.getText());
+            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+            case VALUE_NULL -> null;
+            default -> parser.getText();
         };
-    }
-
-    private Object literal(String word, Object value) {
-        if (!text.startsWith(word, at)) {
-            throw new IllegalArgumentException("unknown word at " + at);
-        }
-        at += word.length();
-        return value;
-    }
-
-    private Number number() {
-        int start = at;
-        while (at < text.length() && "+-.eE0123456789".indexOf(text.charAt(at)) >= 0) {
-            at++;
-        }
-        String digits = text.substring(start, at);
-        boolean fraction = digits.indexOf('.') >= 0 || digits.indexOf('e') >= 0 || digits.indexOf('E') >= 0;
-        return fraction ? (Number) Double.valueOf(digits) : Long.valueOf(digits);
-    }
-
-    private char next() {
-        skipBlanks();
-        return text.charAt(at);
-    }
-
-    private void expect(char c) {
-        if (text.charAt(at) != c) {
-            throw new IllegalArgumentException("expected " + c + " at " + at);
-        }
-    }
-
-    private void skipBlanks() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            at++;
-        }
     }
 }
