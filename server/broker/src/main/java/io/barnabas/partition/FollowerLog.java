@@ -5,7 +5,6 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.TierStart;
-import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import java.util.concurrent.CompletableFuture;
 
@@ -60,9 +59,7 @@ public final class FollowerLog {
 
     /** The log start offset, or the end of missing oldest segments. The leader sends no consumer here for an earlier offset. */
     public long firstReadableOffset() {
-        return partition.log() instanceof UnifiedLog log
-                ? Math.max(log.logStartOffset(), log.repair().lastOffsetOfMissingStart() + 1)
-                : logStartOffset();
+        return partition.log().firstReadableOffset();
     }
 
     public long highWatermark() {

@@ -115,6 +115,9 @@ public interface PartitionLog {
 
     long logStartOffset();
 
+    /** The log start offset, or the end of the oldest segments if they are missing. */
+    long firstReadableOffset();
+
     /** The first offset on this broker's disk. The records from the log start offset up to it are only in tiered storage (KIP-405). */
     long localStartOffset();
 

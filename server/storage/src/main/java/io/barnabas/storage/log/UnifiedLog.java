@@ -174,6 +174,11 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
         return offsets.localStartOffset();
     }
 
+    @Override
+    public long firstReadableOffset() {
+        return Math.max(logStartOffset(), repair.lastOffsetOfMissingStart() + 1);
+    }
+
     /** The offset the next record gets. */
     @Override
     public long logEndOffset() {

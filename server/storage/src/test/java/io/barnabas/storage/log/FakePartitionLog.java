@@ -56,6 +56,11 @@ public abstract class FakePartitionLog implements PartitionLog {
     }
 
     @Override
+    public long firstReadableOffset() {
+        return logStartOffset();
+    }
+
+    @Override
     public long localStartOffset() {
         return Math.max(logStartOffset(), localStartOffset);
     }

@@ -104,6 +104,11 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
+    public long firstReadableOffset() {
+        return log.firstReadableOffset();
+    }
+
+    @Override
     public long logEndOffset() {
         return log.logEndOffset();
     }
