@@ -121,7 +121,8 @@ final class RecoveryFiles {
             for (String name : names) {
                 long offset = LogFileNames.offset(name);
                 boolean covered = offset == base || offset > base && offset < end;
-                if (covered && !name.endsWith(LogFileNames.SNAPSHOT)) {
+                // The roll mark at the base offset belongs to the segment before.
+                if (covered && !name.endsWith(LogFileNames.SNAPSHOT) && !name.endsWith(LogFileNames.UNFLUSHED)) {
                     PlatformFiles.deleteIfExists(directory.resolve(name));
                 }
             }

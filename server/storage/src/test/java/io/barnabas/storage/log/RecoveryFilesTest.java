@@ -72,6 +72,13 @@ class RecoveryFilesTest {
     }
 
     @Test
+    void shouldKeepTheRollMarkOfTheSegmentBeforeASwap() throws IOException {
+        create("0.log", "5.unflushed", "5.log", "5.log.swap");
+
+        assertEquals(List.of("0.log", "5.log", "5.unflushed"), settle());
+    }
+
+    @Test
     void shouldCompleteOnlyTheSwapsBelowAnUnfinishedSegment() throws IOException {
         create("0.log.swap", "5.log.swap", "5.index.cleaned", "7.log.swap");
 
