@@ -62,6 +62,7 @@ abstract class IndexFile {
     private boolean oversized;
 
     private boolean synced = true;
+    private boolean isReadOnly;
 
     /** Consecutive entries in memory, the first of which is number {@code firstEntry} of the index. */
     private record Run(int firstEntry, int count, ByteBuffer bytes) {}
@@ -207,7 +208,7 @@ abstract class IndexFile {
         if (count < tail.firstEntry() || (count == tail.firstEntry() && count > 0)) {
             reset(count, lastInFile(count));
             // Otherwise old entries after the end would look valid when the file is opened again.
-            if (Files.exists(file)) {
+            if (!isReadOnly && Files.exists(file)) {
                 PlatformFiles.resize(file, (long) count * entrySize);
                 oversized = false;
             }
@@ -221,6 +222,12 @@ abstract class IndexFile {
     /** Follows a rename of the file or its directory that has already happened. */
     public final void updatePath(Path newFile) {
         file = newFile;
+    }
+
+    /** Takes the entries from this file, and lets truncations leave it unchanged. Call it before the first use. */
+    public final synchronized void useReadOnly(Path newFile) {
+        file = newFile;
+        isReadOnly = true;
     }
 
     public final synchronized void renameTo(Path newFile) throws IOException {

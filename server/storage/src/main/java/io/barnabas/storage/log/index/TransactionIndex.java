@@ -35,6 +35,7 @@ public final class TransactionIndex {
     private volatile List<AbortedTxn> unwritten = List.of();
 
     private boolean synced = true;
+    private boolean isReadOnly;
     private volatile Checksum checksum = Checksum.EMPTY;
 
     /** The newest entries, for readers at the log's end. Null unless the segment is being appended to. */
@@ -291,7 +292,9 @@ public final class TransactionIndex {
         recent = null;
         int written = entries();
         unwritten = keep <= written ? List.of() : unwritten.subList(0, keep - written);
-        resize(Math.min(keep, written));
+        if (!isReadOnly) {
+            resize(Math.min(keep, written));
+        }
     }
 
     /**
@@ -354,6 +357,12 @@ public final class TransactionIndex {
     /** Follows a rename of the file or its directory that has already happened. */
     public void updatePath(Path newFile) {
         file = newFile;
+    }
+
+    /** Takes the entries from this file, and lets truncations leave it unchanged. Call it before the first use. */
+    public void useReadOnly(Path newFile) {
+        file = newFile;
+        isReadOnly = true;
     }
 
     public synchronized void renameTo(Path newFile) throws IOException {

@@ -84,6 +84,13 @@ final class LogFile {
         return existing;
     }
 
+    /** Opens a file that is not encrypted. Every change fails. */
+    static LogFile readOnly(Path path) throws IOException {
+        LogFile opened = new LogFile(path, (int) Math.min(Integer.MAX_VALUE, Files.size(path)));
+        opened.use(FileChannel.open(path), null);
+        return opened;
+    }
+
     private void use(FileChannel open, @Nullable SegmentKey newKey) {
         file = open;
         key = newKey;

@@ -51,7 +51,7 @@ public final class LogSegment {
     /** The largest time stamp with its offset; null until it has been read from the time index. */
     private volatile @Nullable TimeIndexEntry maxTimestampSoFar;
 
-    private LogSegment(Path directory, long baseOffset, SegmentConfig config, LogFile log, String mark) {
+    LogSegment(Path directory, long baseOffset, SegmentConfig config, LogFile log, String mark) {
         this.log = log;
         this.baseOffset = baseOffset;
         this.config = config;

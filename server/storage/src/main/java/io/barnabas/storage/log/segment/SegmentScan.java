@@ -59,10 +59,8 @@ public final class SegmentScan {
             nextOffset = trusted.offset();
         }
         while (true) {
-            RecordBatch batch = reader.readValid(validBytes);
-            if (batch == null
-                    || !segment.search().follows(batch, nextOffset)
-                    || isTooHigh(batch, validBytes, nextOffset)) {
+            RecordBatch batch = readIntact(reader, validBytes, nextOffset);
+            if (batch == null) {
                 break;
             }
             int entries = segment.offsetIndex().entries();
@@ -89,6 +87,29 @@ public final class SegmentScan {
         segment.offsetIndex().maybeTrimToValidSize();
         segment.timeIndex().maybeTrimToValidSize();
         return truncated;
+    }
+
+    /** Finds where {@link #recover} would end the segment with these arguments, and changes nothing. */
+    public TrustedPart.End forecast(TrustedPart.@Nullable End trusted, Consumer<RecordBatch> onBatch)
+            throws IOException {
+        BatchReader reader = new BatchReader(segment.log());
+        TrustedPart.End end = trusted == null ? new TrustedPart.End(0, segment.baseOffset()) : trusted;
+        while (true) {
+            RecordBatch batch = readIntact(reader, end.position(), end.offset());
+            if (batch == null) {
+                return end;
+            }
+            end = new TrustedPart.End(end.position() + batch.sizeInBytes(), batch.nextOffset());
+            onBatch.accept(batch);
+        }
+    }
+
+    /** Returns the batch at a position, or null if recovery ends the log there. */
+    private @Nullable RecordBatch readIntact(BatchReader reader, int position, long nextOffset) throws IOException {
+        RecordBatch batch = reader.readValid(position);
+        return batch != null && segment.search().follows(batch, nextOffset) && !isTooHigh(batch, position, nextOffset)
+                ? batch
+                : null;
     }
 
     /** Whether the rest of the file is the beginning of the next batch, or preallocated space. */

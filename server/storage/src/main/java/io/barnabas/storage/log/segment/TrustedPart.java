@@ -17,7 +17,7 @@ public final class TrustedPart {
      * The maximum distance between two index entries, in addition to the interval and a batch: one append of a
      * follower.
      */
-    public static final int SLACK = 1024 * 1024;
+    private static final int SLACK = 1024 * 1024;
 
     private final LogSegment segment;
     private final long recoveryPoint;

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /** A cursor over the batches of a {@code .log} file that may be damaged. It begins before the first one. Not thread-safe. */
 public final class StoppedSegment implements Closeable {
@@ -31,7 +30,11 @@ public final class StoppedSegment implements Closeable {
 
     /** Moves to the next batch. Returns false at the end of the file, and where no whole batch begins. */
     public boolean next() throws IOException {
-        return tryNext(cursor);
+        try {
+            return cursor.next();
+        } catch (CorruptRecordException e) {
+            return false;
+        }
     }
 
     /** Whether nothing follows the current batch. */
@@ -42,13 +45,6 @@ public final class StoppedSegment implements Closeable {
     /** Returns the header of the current batch, which is not verified. It is valid until the next move. */
     public RecordBatch header() {
         return cursor.header();
-    }
-
-    /** Returns the header after the current batch without a move, or null. */
-    @Nullable
-    RecordBatch peek() throws IOException {
-        FileBatchCursor after = records.batches(cursor.nextPosition());
-        return tryNext(after) ? after.header() : null;
     }
 
     /** Loads the records of the current batch into {@link #header}, and returns whether its checksum fits. */
@@ -65,14 +61,6 @@ public final class StoppedSegment implements Closeable {
             last = new LastBatch(header().nextOffset(), header().partitionLeaderEpoch());
         }
         return last;
-    }
-
-    private static boolean tryNext(FileBatchCursor cursor) throws IOException {
-        try {
-            return cursor.next();
-        } catch (CorruptRecordException e) {
-            return false;
-        }
     }
 
     @Override
