@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
  * A scheduler with daemon threads that passes the failures of its {@link Runnable}s to {@link Failures}. A periodic task
  * runs again after a failure. Delayed and periodic tasks are dropped at the shutdown.
  */
-public final class GuardedScheduler extends ScheduledThreadPoolExecutor {
+public final class GuardedScheduler extends ScheduledThreadPoolExecutor implements ThreadRules.Serial {
+    /** Not volatile, because a thread only compares it with itself. */
+    private Thread worker;
+
     /**
      * Creates a scheduler with this many threads.
      *
@@ -18,6 +21,17 @@ public final class GuardedScheduler extends ScheduledThreadPoolExecutor {
         super(threads, SharedThread.named(name));
         setRemoveOnCancelPolicy(true);
         setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    @Override
+    protected void beforeExecute(Thread thread, Runnable task) {
+        worker = thread;
+    }
+
+    /** Only for a scheduler with one thread. */
+    @Override
+    public boolean isCurrent() {
+        return worker == Thread.currentThread();
     }
 
     /** Schedules a task whose failure is reported. {@link #execute} calls this, too. */

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Loop;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,11 @@ final class ControllerEventManager {
 
     ControllerEventManager(ScheduledExecutorService loop) {
         this.loop = loop;
+    }
+
+    /** Whether the caller runs in an event. */
+    boolean inLoop() {
+        return Thread.currentThread() == running;
     }
 
     /** Queues a notification. It is never refused because of the queue's length. */
@@ -69,7 +75,7 @@ final class ControllerEventManager {
         closed = true;
         loop.shutdown();
         try {
-            if (Thread.currentThread() != running && !loop.awaitTermination(JOIN_MS, TimeUnit.MILLISECONDS)) {
+            if (!inLoop() && !loop.awaitTermination(JOIN_MS, TimeUnit.MILLISECONDS)) {
                 LOG.warn("The controller's thread did not stop within {} ms. Continuing the shutdown", JOIN_MS);
             }
         } catch (InterruptedException e) {
@@ -80,7 +86,7 @@ final class ControllerEventManager {
     private void run(Runnable event) {
         running = Thread.currentThread();
         try {
-            event.run();
+            ThreadRules.runAsEventLoop(event);
         } catch (RuntimeException | Error e) {
             LOG.error("Error processing a controller event. Continuing with the next event", Failures.triage(e));
         } finally {

@@ -146,6 +146,7 @@ final class ControllerTerm {
 
     /** Reads what the mirror lacks, and begins. */
     void load(TopicsMirror mirror) {
+        assert events.inLoop();
         busy = true;
         generation++;
         dropTasks();
@@ -249,6 +250,7 @@ final class ControllerTerm {
      */
     @SuppressWarnings("unchecked")
     <T> CompletableFuture<T> submit(ControllerEvent event, Function<KafkaController, Supplier<T>> onDecide) {
+        assert events.inLoop();
         CompletableFuture<Object> answer = new CompletableFuture<>();
         tasks.addLast(
                 new Task(event, onDecide::apply, answer, dependencies.metrics().onQueued(), false, 0));
@@ -315,6 +317,7 @@ final class ControllerTerm {
     }
 
     private void next() {
+        assert events.inLoop();
         while (!busy && !suspended && !ended) {
             if (tasks.isEmpty() || !tasks.getFirst().isFollowUp()) {
                 betweenEvents();
@@ -447,6 +450,7 @@ final class ControllerTerm {
     }
 
     private void apply(Decision decision, Supplier<?> answer, Task task) {
+        assert events.inLoop();
         ControllerLogger.onRefusedReassignments(config.brokerId(), task.event(), decision.records());
         ControllerLogger.onElections(config.brokerId(), task.event(), decision.records(), kafka.context());
         decision.records().forEach(dependencies.metrics()::onRecord);

@@ -287,6 +287,7 @@ public final class StoreController implements Controller {
     }
 
     private void elect() {
+        assert events.inLoop();
         if (closed || term != null) {
             return;
         }
@@ -418,6 +419,7 @@ public final class StoreController implements Controller {
     }
 
     private void resign(String reason) {
+        assert events.inLoop();
         active = false;
         ControllerTerm current = term;
         term = null;

@@ -146,11 +146,13 @@ public final class FailureDetector {
     }
 
     private void onMarks() {
+        assert loop.inLoop();
         checkReports();
         judgeAll();
     }
 
     private void onBrokers() {
+        assert loop.inLoop();
         Map<Integer, BrokerRegistration> live = new TreeMap<>();
         brokers.live().forEach(broker -> live.put(broker.id(), broker));
         for (Peer peer : List.copyOf(peers.values())) {
@@ -234,6 +236,7 @@ public final class FailureDetector {
     }
 
     private void onHint(int brokerId) {
+        assert loop.inLoop();
         Peer peer = peers.get(brokerId);
         if (peer != null && peer.responded && !peer.looking) {
             peer.looking = true;
@@ -324,6 +327,7 @@ public final class FailureDetector {
     }
 
     private void judge(Peer peer) {
+        assert loop.inLoop();
         if (!peer.reported || peer.judging || !isCurrent(peer)) {
             peer.judgeAgain = peer.judging;
             return;

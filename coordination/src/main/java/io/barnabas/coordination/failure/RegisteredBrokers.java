@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the registrations of all brokers. It reads only changes, because every broker does this and full reads would grow with
- * the square of the cluster's size. Used only on the loop.
+ * the square of the cluster's size.
  */
 final class RegisteredBrokers {
     private static final Logger LOG = LoggerFactory.getLogger(FailureDetector.class);
@@ -41,11 +41,13 @@ final class RegisteredBrokers {
     }
 
     void begin() {
+        assert loop.inLoop();
         readIds();
     }
 
     /** Forgets everything. Reads in progress belong to the previous registration. */
     void end() {
+        assert loop.inLoop();
         live.clear();
         reading.clear();
     }
@@ -67,6 +69,7 @@ final class RegisteredBrokers {
     }
 
     private void onIds(List<String> names) {
+        assert loop.inLoop();
         Set<Integer> ids = ClusterView.brokerIds(names);
         boolean gone = live.keySet().retainAll(ids);
         for (int id : ids) {

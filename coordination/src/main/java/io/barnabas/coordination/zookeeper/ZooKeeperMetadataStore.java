@@ -2,6 +2,7 @@ package io.barnabas.coordination.zookeeper;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.CoordinationException;
@@ -361,6 +362,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
      * @throws MetadataStoreException if it is a failure, or does not arrive in time
      */
     <T> T await(CompletableFuture<T> answer) {
+        assert ThreadRules.mayBlock();
         try {
             return answer.get(RESPONSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

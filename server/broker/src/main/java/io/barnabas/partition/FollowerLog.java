@@ -82,6 +82,7 @@ public final class FollowerLog {
      * @throws io.barnabas.common.protocol.ApiException CORRUPT_MESSAGE, KAFKA_STORAGE_ERROR; nothing is appended then
      */
     public boolean append(MemoryRecords records, long leaderHighWatermark, long leaderLogStartOffset) {
+        assert partition.isOnOwner();
         PartitionLog log = partition.log();
         if (records.sizeInBytes() > 0) {
             maybeStartEarlier(log, records);
@@ -169,6 +170,7 @@ public final class FollowerLog {
 
     /** Deletes all records and continues at the leader's log start offset, which is not below the end of this log. */
     public Truncation truncateFullyAndStartAt(long offset) {
+        assert partition.isOnOwner();
         PartitionLog log = partition.log();
         Truncation truncation = new Truncation(log.logEndOffset(), offset, log.highWatermark(), true);
         // The leader has deleted these offsets on purpose, so only records that are in doubt are kept.
@@ -184,6 +186,7 @@ public final class FollowerLog {
 
     /** Deletes all records and continues after a remote segment, which ends above the end of this log. */
     public Truncation startFromTier(long leaderLogStartOffset, TierStart start) {
+        assert partition.isOnOwner();
         PartitionLog log = partition.log();
         Truncation truncation = new Truncation(log.logEndOffset(), start.offset(), log.highWatermark(), true);
         log.setAsideFrom(log.highWatermark());
@@ -192,6 +195,7 @@ public final class FollowerLog {
     }
 
     private Truncation truncateTo(long offset, boolean complete) {
+        assert partition.isOnOwner();
         PartitionLog log = partition.log();
         long from = log.logEndOffset();
         long highWatermark = log.highWatermark();

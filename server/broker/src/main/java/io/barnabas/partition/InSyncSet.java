@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Tracks the followers of a partition for its leader, and the in-sync replicas among them. A change of the set is
  * proposed to the controller, which confirms or refuses it. Until then {@link Leader#pending} holds the proposal.
  *
- * <p>Only the partition's writer calls the methods, except where noted. They do nothing while this broker is not the
- * leader.
+ * <p>Its methods do nothing while this broker is not the leader.
  */
 public final class InSyncSet {
     /** The effects of a follower's fetch. */
@@ -34,6 +33,7 @@ public final class InSyncSet {
      * becomes unknown.
      */
     public FetchOutcome onFollowerFetch(FollowerFetch fetch) {
+        assert partition.isOnOwner();
         if (!(partition.state() instanceof Leader leader) || leader.leaderEpoch() != fetch.leaderEpoch()) {
             return FetchOutcome.IGNORED;
         }
@@ -129,6 +129,7 @@ public final class InSyncSet {
      * @return the proposal for the controller
      */
     public @Nullable IsrProposal maybeExpand(int brokerId) {
+        assert partition.isOnOwner();
         if (!(partition.state() instanceof Leader leader)) {
             return null;
         }
@@ -158,6 +159,7 @@ public final class InSyncSet {
      * @return the proposal for the controller
      */
     public @Nullable IsrProposal maybeShrink() {
+        assert partition.isOnOwner();
         if (!(partition.state() instanceof Leader leader)) {
             return null;
         }
@@ -184,6 +186,7 @@ public final class InSyncSet {
      * @return whether the state changed
      */
     public boolean onConfirmed(IsrProposal proposal, LeaderAndIsr confirmed) {
+        assert partition.isOnOwner();
         if (!isPending(proposal)
                 || confirmed.leaderEpoch() != proposal.leaderEpoch()
                 || confirmed.partitionEpoch() < proposal.partitionEpoch()) {
@@ -196,6 +199,7 @@ public final class InSyncSet {
 
     /** The controller has refused the proposal and will never act on it: the set is what it was. */
     public void onRefused(IsrProposal proposal) {
+        assert partition.isOnOwner();
         if (isPending(proposal)) {
             partition.transitionTo(((Leader) partition.state()).withPending(null));
         }

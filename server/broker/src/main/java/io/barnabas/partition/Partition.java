@@ -18,6 +18,7 @@ import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One partition on this broker: its role, its log, its high watermark.
  *
- * <p>Methods that change it ({@code make...}, {@code append...}, {@code on...}, {@code delete...}) are called by one
- * writer at a time; the others from any thread, without a lock. Client-visible failures are {@link ApiException}s.
+ * <p>The methods that change its role or its log assert {@link #isOnOwner}. Any thread may read it, without a lock.
+ * Client-visible failures are {@link ApiException}s.
  */
 public final class Partition {
     /** acks=all: answered when every in-sync replica has the records. */
@@ -62,6 +63,8 @@ public final class Partition {
 
     private volatile @Nullable EpochEndOffset keptEnd;
 
+    private BooleanSupplier ownerCheck = () -> true;
+
     private final InSyncSet inSyncSet = new InSyncSet(this);
 
     /**
@@ -80,6 +83,16 @@ public final class Partition {
         this.replicaLagTimeMaxMs = replicaLagTimeMaxMs;
         this.nowMs = nowMs;
         this.isAlive = isAlive;
+    }
+
+    /** Sets the source of {@link #isOnOwner}, before other threads know the partition. */
+    public void setOwnerCheck(BooleanSupplier check) {
+        ownerCheck = check;
+    }
+
+    /** Whether the caller runs in an event of the partition's owner. For assertions. True while it has no owner. */
+    public boolean isOnOwner() {
+        return ownerCheck.getAsBoolean();
     }
 
     public TopicPartition topicPartition() {
@@ -125,6 +138,7 @@ public final class Partition {
 
     /** Continues with a copy of the log. Running reads may finish on the old one. */
     public void replaceLog(PartitionLog copy) {
+        assert isOnOwner();
         log = copy;
     }
 
@@ -134,6 +148,7 @@ public final class Partition {
      * @return false if the epochs are older than the known ones, so that nothing changed
      */
     public boolean makeLeader(LeaderAndIsrState leaderAndIsr, PartitionLog newLog) {
+        assert isOnOwner();
         PartitionState current = state;
         if (current.isNewerThan(leaderAndIsr.leaderEpoch(), leaderAndIsr.partitionEpoch())) {
             return false;
@@ -162,6 +177,7 @@ public final class Partition {
      * @return false if the epochs are older than the known ones, so that nothing changed
      */
     public boolean makeFollower(LeaderAndIsrState leaderAndIsr, PartitionLog newLog) {
+        assert isOnOwner();
         PartitionState current = state;
         if (current.isNewerThan(leaderAndIsr.leaderEpoch(), leaderAndIsr.partitionEpoch())) {
             return false;
@@ -189,6 +205,7 @@ public final class Partition {
      * @param logFailed true when the log directory failed, false when the replica was stopped
      */
     public void makeOffline(boolean logFailed) {
+        assert isOnOwner();
         state = state.toOffline(logFailed);
     }
 
@@ -202,6 +219,7 @@ public final class Partition {
 
     /** A withheld partition has a log that must not be served. It acts as a fenced one, but still tells elections where that log ends. */
     public void setWithheld(boolean isWithheld) {
+        assert isOnOwner();
         withheld = isWithheld;
     }
 
@@ -246,6 +264,7 @@ public final class Partition {
      * @throws ApiException NOT_LEADER_OR_FOLLOWER, or KAFKA_STORAGE_ERROR where the log failed; nothing is appended then
      */
     public void appendAsLeader(List<LeaderAppend> appends) {
+        assert isOnOwner();
         Leader leader = leaderOrThrow();
         PartitionLog current = log;
         int minimum = leader.effectiveMinInSyncReplicas(current.config().minInSyncReplicas());
@@ -414,6 +433,7 @@ public final class Partition {
      * @return the log start offset that all replicas must reach
      */
     public long deleteRecords(long offset) {
+        assert isOnOwner();
         leaderOrThrow();
         PartitionLog current = log;
         if (!current.config().delete()) {

@@ -2,6 +2,7 @@ package io.barnabas.server;
 
 import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.GuardedScheduler;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.threads.BrokerExecutors;
@@ -28,19 +29,19 @@ final class BackgroundThreads {
     private static final long IDLE_S = 10;
 
     private final ScheduledThreadPoolExecutor scheduler = named("kafka-scheduler");
-    private final ScheduledThreadPoolExecutor logScheduler = named("log-scheduler");
+    private final ScheduledThreadPoolExecutor logScheduler = eventLoop("log-scheduler");
     private final ScheduledThreadPoolExecutor logMover = named("log-mover");
     private final ScheduledThreadPoolExecutor stateChanges = named("replica-state-changes");
     /** One thread, and one more for each that waits for a stalled disk. Their user limits the number. */
     private final ExecutorService stateWorkers =
             Executors.newCachedThreadPool(DaemonThreads.named("replica-state-worker"));
 
-    private final ScheduledThreadPoolExecutor coordinatorTimers = named("group-coordinator-timer");
+    private final ScheduledThreadPoolExecutor coordinatorTimers = eventLoop("group-coordinator-timer");
     private final ScheduledThreadPoolExecutor groupLoader = named("group-metadata-manager-0");
     private final ScheduledThreadPoolExecutor transactionLoader = named("transaction-log-manager-0");
     private final ScheduledThreadPoolExecutor conversions = named("fetch-down-conversion");
     private final ScheduledThreadPoolExecutor balancer = named("balancer");
-    private final ScheduledThreadPoolExecutor tier = named("tiered-storage");
+    private final ScheduledThreadPoolExecutor tier = eventLoop("tiered-storage");
     private final ScheduledThreadPoolExecutor logRewriter = named("log-rewriter");
     /**
      * The threads that compute group assignments. There are two, so that one large group or slow expression does not hold up all others.
@@ -60,6 +61,13 @@ final class BackgroundThreads {
     /** An executor with one thread. The caller must stop it. */
     static ScheduledThreadPoolExecutor named(String name) {
         return new GuardedScheduler(name, 1);
+    }
+
+    /** An executor with one thread that must not block. */
+    private static ScheduledThreadPoolExecutor eventLoop(String name) {
+        ScheduledThreadPoolExecutor loop = named(name);
+        loop.setThreadFactory(ThreadRules.eventLoops(loop.getThreadFactory()));
+        return loop;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.barnabas.partition;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -215,6 +216,7 @@ public final class InMemoryLog extends FakePartitionLog {
 
     @Override
     public void truncateFullyAndStartAt(long offset) {
+        assert ThreadRules.mayBlock();
         batches = List.of();
         epochs.clear();
         logStartOffset = offset;
@@ -268,6 +270,7 @@ public final class InMemoryLog extends FakePartitionLog {
 
     @Override
     public FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
+        assert ThreadRules.mayBlock();
         reads++;
         if (readFailure != null) {
             throw readFailure;

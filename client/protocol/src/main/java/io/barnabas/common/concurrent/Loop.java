@@ -1,5 +1,6 @@
 package io.barnabas.common.concurrent;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -66,6 +67,11 @@ public final class Loop implements Executor {
         }
     }
 
+    /** Whether the caller runs on this loop. For assertions. */
+    public boolean inLoop() {
+        return ThreadRules.isOn(executor);
+    }
+
     /** The monotonic time in milliseconds, from any origin. */
     public long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(time.nanoseconds());
@@ -86,8 +92,9 @@ public final class Loop implements Executor {
         return trySchedule(executor, () -> runIn(begun, task), delayMs);
     }
 
-    /** Ends the current generation. Call it on the loop. */
+    /** Ends the current generation. */
     public void nextGeneration() {
+        assert inLoop();
         generation.incrementAndGet();
     }
 

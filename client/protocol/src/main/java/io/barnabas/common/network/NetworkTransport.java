@@ -1,5 +1,6 @@
 package io.barnabas.common.network;
 
+import io.barnabas.common.ThreadRules;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -64,7 +65,8 @@ public record NetworkTransport(
      * @param measuredIo creates the I/O of this transport
      */
     public static EventLoopGroup newGroup(int threads, String threadName, IoHandlerFactory measuredIo) {
-        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(threadName, true), measuredIo);
+        return new MultiThreadIoEventLoopGroup(
+                threads, ThreadRules.eventLoops(new DefaultThreadFactory(threadName, true)), measuredIo);
     }
 
     /**

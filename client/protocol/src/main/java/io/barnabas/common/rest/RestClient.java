@@ -2,6 +2,7 @@ package io.barnabas.common.rest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.common.security.tls.TlsContext;
 import java.io.IOException;
@@ -62,6 +63,7 @@ public record RestClient(SSLSocketFactory sockets, boolean verifiesHostName, Lim
      */
     public Response send(String method, URL url, String authorization, Map<String, String> headers, byte[] body)
             throws IOException {
+        assert ThreadRules.mayBlock();
         HttpURLConnection connection = (HttpURLConnection) url.openConnection();
         connection.setRequestMethod(method);
         connection.setConnectTimeout(limits.connectTimeoutMs());

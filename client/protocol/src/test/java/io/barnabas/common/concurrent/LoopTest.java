@@ -2,6 +2,7 @@ package io.barnabas.common.concurrent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.GuardedScheduler;
@@ -39,6 +40,12 @@ class LoopTest {
         });
 
         assertEquals(List.of("task", "new watch"), ran);
+    }
+
+    @Test
+    void shouldKnowItsThread() throws Exception {
+        assertTrue(thread.submit(loop::inLoop).get());
+        assertThrows(AssertionError.class, loop::nextGeneration);
     }
 
     @Test

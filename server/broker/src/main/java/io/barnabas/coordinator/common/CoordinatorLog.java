@@ -4,8 +4,13 @@ import io.barnabas.common.protocol.Errors;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The log of the partition that stores a shard's records. Called only in events of the partition's owner. */
+/** The log of the partition that stores a shard's records. */
 public interface CoordinatorLog {
+    /** Whether the caller runs in an event of the partition's owner. For assertions. True if the log has no owner. */
+    default boolean isOnOwner() {
+        return true;
+    }
+
     /**
      * Appends records in one batch.
      *

@@ -100,6 +100,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
      *     or a later one has already begun
      */
     public @Nullable S beginLoad(int epoch) {
+        assert log.isOnOwner();
         return epoch <= state.epoch() ? null : load(epoch);
     }
 
@@ -109,6 +110,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
      * @return the same as {@link #beginLoad}; null when the term is over
      */
     public @Nullable S beginLoadAgain(int epoch) {
+        assert log.isOnOwner();
         return state instanceof Failed && state.epoch() == epoch ? load(epoch) : null;
     }
 
@@ -127,6 +129,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
      * @return false when the term is over
      */
     public boolean onLoaded(int epoch) {
+        assert log.isOnOwner();
         if (!(state instanceof Loading<S> loading) || loading.epoch() != epoch) {
             return false;
         }
@@ -143,6 +146,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
      * @param endOffset the offset after the marker's
      */
     public void onTransactionMarker(long producerId, boolean committed, long endOffset) {
+        assert log.isOnOwner();
         S shard = null;
         if (state instanceof Active<S> active) {
             shard = active.shard();
@@ -170,6 +174,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
 
     /** Called when the load has failed. This broker does not coordinate the partition until {@link #beginLoadAgain}. */
     public void onLoadFailed(int epoch) {
+        assert log.isOnOwner();
         if (state instanceof Loading<S> loading && loading.epoch() == epoch) {
             state = loading.toFailed();
         }
@@ -177,6 +182,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
 
     /** Ends the term, because this broker no longer leads. All waiting requests fail with this error. */
     public void resign(Errors error) {
+        assert log.isOnOwner();
         unload(error);
         state = state.toAbsent();
     }
@@ -189,6 +195,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
      *     COORDINATOR_NOT_AVAILABLE until the loaded records are committed, or with UNKNOWN_SERVER_ERROR if the event throws
      */
     public void run(Function<S, CoordinatorResult> event, Consumer<Errors> refused) {
+        assert log.isOnOwner();
         if (!(state instanceof Active<S> active)) {
             refused.accept(whyRefused());
             return;
@@ -201,6 +208,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
      * offsets, as in Apache Kafka.
      */
     public void read(Function<S, CoordinatorResult> event, Consumer<Errors> refused) {
+        assert log.isOnOwner();
         if (state instanceof Loaded<S> loaded) {
             decide(loaded.shard(), event, refused);
         } else {
@@ -229,6 +237,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
 
     /** Releases the responses whose outcome is known. Call it when the high watermark, the ISR or the leadership may have changed. */
     public void onHighWatermark() {
+        assert log.isOnOwner();
         maybeActivate();
         if (state instanceof Active<S> active) {
             active.shard().onHighWatermark(log.highWatermark());
@@ -246,6 +255,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
 
     /** Runs the timers that are due, and fails the requests that have waited too long for their commit. */
     public void onAlarm() {
+        assert log.isOnOwner();
         long dueMs = alarmMs;
         alarmMs = CoordinatorTimers.NEVER;
         if (clock.elapsedMs() - dueMs > MAX_DELAY_MS && dueMs > graceEndMs) {

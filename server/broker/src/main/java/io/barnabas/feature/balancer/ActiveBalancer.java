@@ -116,6 +116,7 @@ final class ActiveBalancer {
 
     /** Starts a round soon, unless one is running. */
     void wake() {
+        assert loop.inLoop();
         if (!inRound) {
             timer.set(0);
         }

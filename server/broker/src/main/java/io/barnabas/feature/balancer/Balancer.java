@@ -165,6 +165,7 @@ public final class Balancer implements AutoCloseable {
     }
 
     private void elect() {
+        assert loop.inLoop();
         electAgain = electing;
         // Without metadata, a leader would take every broker for stopped.
         if (store == null || electing || parts.calls().metadata().brokers().isEmpty()) {
@@ -207,6 +208,7 @@ public final class Balancer implements AutoCloseable {
     }
 
     private void follow(int elected, BalancerStore.@Nullable Term term) {
+        assert loop.inLoop();
         leader = elected;
         ActiveBalancer current = active;
         if (current != null && current.stored().isOf(term)) {

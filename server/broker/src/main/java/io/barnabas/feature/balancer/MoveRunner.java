@@ -142,6 +142,7 @@ final class MoveRunner implements ClusterSurvey.Own {
 
     /** Runs one round, and returns whether a move has started or ended. Only one round may run at a time. */
     CompletableFuture<Boolean> round(boolean mayStart) {
+        assert loop.inLoop();
         avoidedUntilMs.values().removeIf(untilMs -> untilMs <= loop.nowMs());
         List<Move> candidates = mayStart ? queue.next(moves()) : List.of();
         Set<TopicPartition> partitions = new TreeSet<>();

@@ -83,6 +83,7 @@ final class StoredState {
     }
 
     private <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> call, boolean failureEnds) {
+        assert loop.inLoop();
         if (ended) {
             return CompletableFuture.failedFuture(
                     new ApiException(Errors.NOT_CONTROLLER, "This broker no longer runs the balancer"));

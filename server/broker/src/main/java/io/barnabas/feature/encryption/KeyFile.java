@@ -3,6 +3,7 @@ package io.barnabas.feature.encryption;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.KeyWrap;
 import io.barnabas.storage.encryption.MasterKey;
@@ -132,6 +133,7 @@ public final class KeyFile implements MasterKey {
         String name = name(key);
         String content = before + "# " + name + "\n" + Base64.getEncoder().encodeToString(key) + "\n";
         Channels.newOutputStream(file).write(content.getBytes(ISO_8859_1));
+        assert ThreadRules.mayBlock();
         file.force(true);
         return name;
     }

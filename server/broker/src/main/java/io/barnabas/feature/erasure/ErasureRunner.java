@@ -213,6 +213,7 @@ public final class ErasureRunner implements AutoCloseable {
     }
 
     private void wake() {
+        assert loop.inLoop();
         if (!woken) {
             woken = true;
             if (!inRound) {
@@ -222,6 +223,7 @@ public final class ErasureRunner implements AutoCloseable {
     }
 
     private void round() {
+        assert loop.inLoop();
         inRound = true;
         woken = false;
         boolean reads = stale || loop.nowMs() - readMs >= REREAD_MS;

@@ -90,6 +90,7 @@ final class RemoteDeleter {
      * the custom metadata, and may have done so already if the copy was very slow.
      */
     void discard(RemoteSegment segment) {
+        assert context.loop().inLoop();
         if (discards.size() < MAX_DISCARDS) {
             discards.add(segment);
             if (discards.size() == 1) {

@@ -49,6 +49,7 @@ final class RemoteRetention {
 
     /** Surveys a replica, and starts what is due. A failure is retried by the next call. */
     void check(TieredReplica replica) {
+        assert context.loop().inLoop();
         TierView view = replica.view();
         if (view != null && replica.isPurging()) {
             replica.survey(view);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends LeaveTier to all replicas of some partitions of a topic. Each result fails unless all of them respond. It belongs to the loop. */
+/** Sends LeaveTier to all replicas of some partitions of a topic. Each result fails unless all of them respond. */
 record ReplicaPoll(TierContext context, BrokerClient client) {
     /** The response about one replica. */
     record Reply(int brokerId, TopicPartition partition, LeavingReplica state) {
@@ -42,6 +42,7 @@ record ReplicaPoll(TierContext context, BrokerClient client) {
 
     private CompletableFuture<List<Reply>> send(
             Uuid topicId, List<TopicPartition> partitions, boolean pause, Map<TopicPartition, Long> starts) {
+        assert context.loop().inLoop();
         Map<TopicPartition, Uuid> ids = new LinkedHashMap<>();
         partitions.forEach(partition -> ids.put(partition, topicId));
         // From ZooKeeper, because this broker may not know a new replica yet.

@@ -69,6 +69,7 @@ final class SegmentCopier {
 
     /** Starts to copy the backlog of a replica, unless that runs already. */
     void check(TieredReplica replica) {
+        assert context.loop().inLoop();
         if (replica.leads() && !replica.copying.isRunning && hasBacklog(replica)) {
             replica.copying.isRunning = true;
             new Backlog(replica).next();

@@ -187,6 +187,7 @@ final class TieredReplica {
 
     /** Returns the log with all metadata that was committed before this call. The result completes on the loop. */
     CompletableFuture<TierView> catchUp() {
+        assert context.loop().inLoop();
         int enablings = log.tier().enablings();
         return context.metadata().catchUp(topicId, topicPartition().partition()).thenApply(segments -> {
             caughtUpEnablings = Math.max(caughtUpEnablings, enablings);
@@ -218,6 +219,7 @@ final class TieredReplica {
 
     /** Lets local retention delete the copied segments. Returns the first offset that is not copied. */
     long updateCopiedEnd(TierView view) {
+        assert context.loop().inLoop();
         long end = view.copiedEnd(copies::mayExist);
         log.tier().copyCheck().setSeenEnd(copies.seenEnd(view));
         log.tier().copyCheck().setLimits(view::timestampLimit);

@@ -1,5 +1,6 @@
 package io.barnabas.server.controlplane;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AlterPartitionRequestData;
@@ -72,6 +73,7 @@ public final class AlterPartitionManager implements InSyncReplicas {
     }
 
     private void maybeSend() {
+        assert ThreadRules.isOn(executor);
         if (inFlight || unsent.isEmpty()) {
             return;
         }
@@ -98,6 +100,7 @@ public final class AlterPartitionManager implements InSyncReplicas {
     }
 
     private void onResponse(List<Item> items, AlterPartitionRequestData request, AlterPartitionResponseData response) {
+        assert ThreadRules.isOn(executor);
         Errors error = Errors.forCode(response.errorCode());
         switch (error) {
             case NONE -> {
@@ -153,6 +156,7 @@ public final class AlterPartitionManager implements InSyncReplicas {
 
     /** Retries the proposals after a backoff, except those that a newer proposal has replaced. */
     private void retry(List<Item> items) {
+        assert ThreadRules.isOn(executor);
         for (Item item : items) {
             if (unsent.putIfAbsent(item.proposal().partition(), item) != null) {
                 item.verdict().onVerdict(Errors.OPERATION_NOT_ATTEMPTED, null);

@@ -1,5 +1,6 @@
 package io.barnabas.server.controlplane;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AllocateProducerIdsRequestData;
@@ -125,6 +126,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
     }
 
     private void attempt(Call call) {
+        assert ThreadRules.isOn(executor);
         if (!calls.contains(call)) {
             return;
         }
@@ -194,6 +196,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
     }
 
     private void handleResponse(Call call, ApiMessage response) {
+        assert ThreadRules.isOn(executor);
         if (isNotControllers(response)) {
             again(call);
         } else if (calls.remove(call)) {
@@ -217,6 +220,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
     }
 
     private void again(Call call) {
+        assert ThreadRules.isOn(executor);
         if (calls.contains(call)) {
             executor.schedule(() -> attempt(call), RETRY_BACKOFF_MS, TimeUnit.MILLISECONDS);
         }

@@ -221,6 +221,7 @@ final class ReplicaFetcher {
 
     /** Sends the next request to the leader if it is due. */
     private void proceed() {
+        assert link.inLoop();
         if (activity != Activity.IDLE) {
             return;
         }
@@ -320,6 +321,7 @@ final class ReplicaFetcher {
      * of it is processed.
      */
     private void beginApplying(Runnable release) {
+        assert link.inLoop();
         if (activity == Activity.IN_FLIGHT) {
             activity = Activity.APPLYING;
         }
@@ -458,6 +460,7 @@ final class ReplicaFetcher {
 
     /** Decides the partition's next step after its owner has run the event. */
     private void settle(FollowedPartition partition) {
+        assert link.inLoop();
         RuntimeException failure = partition.takeFailure();
         log.truncated(partition);
         if (partition.isReleased() || activity == Activity.CLOSED) {
@@ -542,6 +545,7 @@ final class ReplicaFetcher {
     }
 
     private void backOffAfter(LinkException failure) {
+        assert link.inLoop();
         if (activity == Activity.CLOSED) {
             return;
         }

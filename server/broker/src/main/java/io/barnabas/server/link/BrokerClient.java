@@ -1,6 +1,7 @@
 package io.barnabas.server.link;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.ApiVersionsRequestData;
@@ -53,6 +54,7 @@ public final class BrokerClient implements AutoCloseable {
 
     /** Waits for the result of {@link #send}, at most for some seconds. Returns null if the request has failed. */
     public static <R> R await(CompletableFuture<R> answer) {
+        assert answer.isDone() || ThreadRules.mayBlock();
         return answer.handle((result, failure) -> {
                     if (failure != null) {
                         LOG.debug("A broker has not answered", failure);

@@ -1,5 +1,6 @@
 package io.barnabas.server.link;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.protocol.ApiMessage;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -15,6 +16,11 @@ public interface BrokerLink extends AutoCloseable {
      * must not block.
      */
     ScheduledExecutorService loop();
+
+    /** Whether the caller runs on {@link #loop}. For assertions. */
+    default boolean inLoop() {
+        return ThreadRules.isOn(loop());
+    }
 
     /**
      * Sets SO_RCVBUF of the link's later connections. A link without a socket ignores it.

@@ -1,5 +1,6 @@
 package io.barnabas.server.link;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.message.ListOffsetsRequestData;
@@ -68,6 +69,7 @@ public final class PartitionOffsets {
      * respond.
      */
     public Map<TopicPartition, Long> find(Collection<TopicPartition> partitions, long time) {
+        assert ThreadRules.mayBlock();
         return send(partitions, time).join();
     }
 

@@ -251,6 +251,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     /** Registers a request that is about to be handled on the event loop. */
     void onBegun(InFlightRequest request) {
+        assert channel.eventLoop().inEventLoop();
         add(request);
         ClientQuotas quotas = services.handlers().quotas();
         request.beginUsage(
@@ -262,12 +263,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     /** Registers a request that waits for a plugin's thread. The next one waits at least until its handler has returned. */
     void onBegunElsewhere(InFlightRequest request) {
+        assert channel.eventLoop().inEventLoop();
         add(request);
         exclusive = request;
     }
 
     /** Called when the handler has returned on a plugin's thread. */
     void onHandledElsewhere(InFlightRequest request) {
+        assert channel.eventLoop().inEventLoop();
         request.onHandled();
         if (!request.isEnded() && !holdsBackNext(request)) {
             exclusive = null;
@@ -293,6 +296,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     /** Completes an ended request, and sends all responses that are next in order. */
     void onEnded(InFlightRequest request) {
+        assert channel.eventLoop().inEventLoop();
         try {
             request.complete();
             sendCompleted(request);
@@ -631,6 +635,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     }
 
     private void release() {
+        assert channel.eventLoop().inEventLoop();
         if (!state.isClosed()) {
             state = state.onClose();
             services.sweeperOf(channel.eventLoop()).muted().remove(mute);

@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.network.NetworkTransport;
 import io.netty.channel.Channel;
@@ -77,7 +78,7 @@ public final class DiskLoops extends MultiThreadIoEventLoopGroup {
      */
     public DiskLoops(
             int threads, String name, IoHandlerFactory io, IoHandlerFactory spareIo, Consumer<EventLoop> onSpare) {
-        super(threads, new DefaultThreadFactory(name, true), io);
+        super(threads, ThreadRules.eventLoops(new DefaultThreadFactory(name, true)), io);
         this.name = name;
         this.spareIo = spareIo;
         this.onSpare = onSpare;

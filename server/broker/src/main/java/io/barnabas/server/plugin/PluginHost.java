@@ -2,6 +2,7 @@ package io.barnabas.server.plugin;
 
 import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.metrics.Metrics;
@@ -106,7 +107,7 @@ public final class PluginHost implements AutoCloseable {
     }
 
     /**
-     * Runs work that creates and configures plugins, and waits for it. Not for event loops.
+     * Runs work that creates and configures plugins, and waits for it.
      *
      * @throws ConfigException if a plugin fails or does not answer, with its exception as the cause
      */
@@ -122,6 +123,7 @@ public final class PluginHost implements AutoCloseable {
      * @throws ConfigException if it fails with a {@link PluginException}
      */
     public <T> T awaitStart(CompletableFuture<T> step) {
+        assert ThreadRules.mayBlock();
         try {
             return step.join();
         } catch (CompletionException e) {

@@ -1,5 +1,6 @@
 package io.barnabas.server.quota;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.metadata.ConfigEntity;
@@ -130,6 +131,7 @@ public final class ClientQuotas {
     }
 
     private void updateIp(QuotaEntity entity, Double perSecond) {
+        assert ThreadRules.mayBlock();
         String host = entity.name(QuotaEntity.IP);
         try {
             connections.setLimit(

@@ -141,8 +141,9 @@ final class IsrManager {
         hosted.deleteWaits().onChange();
     }
 
-    /** Sends an ISR proposal to the controller. Runs as an event of the partition's owner. */
+    /** Sends an ISR proposal to the controller. */
     private void submit(HostedPartition hosted, IsrProposal proposal) {
+        assert hosted.owner().isCurrent();
         if (!(hosted.partition().state() instanceof Leader leader)) {
             return;
         }

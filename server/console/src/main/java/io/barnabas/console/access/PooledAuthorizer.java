@@ -1,5 +1,6 @@
 package io.barnabas.console.access;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.server.plugin.PluginPool;
@@ -23,8 +24,9 @@ public record PooledAuthorizer(Authorizer authorizer, PluginPool pool) {
                 : pool.submit(() -> question.apply(authorizer));
     }
 
-    /** Waits for the answer, so it is for the threads of pages. Throws a {@code PluginException} if a plugin fails. */
+    /** Waits for the answer. Throws a {@code PluginException} if a plugin fails. */
     <T> T call(Function<Authorizer, T> question) {
+        assert pool == null || ThreadRules.mayBlock();
         try {
             return submit(question).join();
         } catch (CompletionException e) {

@@ -1,5 +1,6 @@
 package io.barnabas.storage.file;
 
+import io.barnabas.common.ThreadRules;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -34,6 +35,7 @@ public final class PageCache {
      * @param path the name of the open file, as far as it is known
      */
     public static void load(Path path, FileChannel file, long position, long bytes) throws IOException {
+        assert ThreadRules.mayBlock();
         boolean isSent = bytes > BUFFER_BYTES && path.getFileSystem() == FileSystems.getDefault() && Linux.canSend();
         if (isSent && Linux.isCached(path, position, bytes)) {
             return;

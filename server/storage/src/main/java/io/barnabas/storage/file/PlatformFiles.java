@@ -1,5 +1,6 @@
 package io.barnabas.storage.file;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Uuid;
 import java.io.File;
 import java.io.FileNotFoundException;
@@ -130,6 +131,7 @@ public final class PlatformFiles {
     public static void flushDirectory(Path directory) throws IOException {
         if (!isOnWindowsDisk(directory)) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                assert ThreadRules.mayBlock();
                 channel.force(true);
             }
         }

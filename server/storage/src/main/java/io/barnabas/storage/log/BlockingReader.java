@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.storage.log.index.CorruptIndexException;
@@ -25,6 +26,7 @@ final class BlockingReader {
 
     /** See {@link PartitionLog#read}. */
     FetchDataInfo read(long startOffset, int maxBytes, FetchIsolation isolation, boolean minOneMessage) {
+        assert ThreadRules.mayBlock();
         try {
             return readFiles("reading from", () -> {
                 offsets.throwIfBelowStart(startOffset);

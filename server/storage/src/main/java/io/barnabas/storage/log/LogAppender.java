@@ -1,6 +1,7 @@
 package io.barnabas.storage.log;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
@@ -293,7 +294,8 @@ final class LogAppender {
         local.logDir().watch().onProgress();
         local.logDir().threads().onWrite(size, beginNs, local.context().time().nanoseconds());
         if (lastOffset + 1 - local.recoveryPoint() >= local.config().flushMessages()) {
-            flush.flush(local.logEndOffset());
+            // Such appends run on disk threads. But the setting can change during an append on an event loop.
+            ThreadRules.runBlocking(() -> flush.flush(local.logEndOffset()));
         }
     }
 

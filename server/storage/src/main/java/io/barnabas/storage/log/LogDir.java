@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -130,6 +131,7 @@ public final class LogDir implements AutoCloseable {
         try {
             if (channel != null) {
                 channel.write(ByteBuffer.wrap(new byte[] {'\n'}), 0);
+                assert ThreadRules.mayBlock();
                 channel.force(false);
             }
         } catch (IOException e) {

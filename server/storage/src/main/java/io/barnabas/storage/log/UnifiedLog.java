@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -279,6 +280,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
             return tier.latestOffset();
         }
         boolean isSearch = timestamp >= 0 || timestamp == OffsetQuery.MAX_TIMESTAMP;
+        assert !isSearch || ThreadRules.mayBlock();
         if (isSearch && logDir().watch().state() == DiskState.HANGING) {
             // Searches share their threads with other directories. KAFKA_STORAGE_ERROR would mean missing segments.
             throw new ApiException(Errors.NOT_LEADER_OR_FOLLOWER, "Log directory " + logDir() + " does not respond");

@@ -1,5 +1,6 @@
 package io.barnabas.storage.manager;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.storage.log.LogDir;
 import java.util.Map;
@@ -42,7 +43,8 @@ final class LogDirWork {
             Task task = new Task(dir, kind);
             Executor thread = threads.get(dir);
             if (thread == null) {
-                work.accept(dir);
+                // Only the simulation, tests and tools have no threads.
+                ThreadRules.runBlocking(() -> work.accept(dir));
             } else if (waiting.add(task)) {
                 Loop.tryExecute(thread, () -> {
                     waiting.remove(task);

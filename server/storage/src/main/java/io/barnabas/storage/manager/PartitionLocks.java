@@ -1,5 +1,6 @@
 package io.barnabas.storage.manager;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ final class PartitionLocks {
 
     /** Runs the action under the partition's lock, which is not reentrant. */
     <T> T call(TopicPartition tp, Supplier<T> action) {
+        assert ThreadRules.mayBlock();
         CompletableFuture<Void> released = new CompletableFuture<>();
         for (var other = held.putIfAbsent(tp, released); other != null; other = held.putIfAbsent(tp, released)) {
             other.join();

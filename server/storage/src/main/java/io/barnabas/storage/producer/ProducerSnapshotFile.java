@@ -1,5 +1,6 @@
 package io.barnabas.storage.producer;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.record.RecordBatch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -139,6 +140,7 @@ public final class ProducerSnapshotFile {
                 channel.write(bytes);
             }
             if (sync) {
+                assert ThreadRules.mayBlock();
                 channel.force(true);
             }
         } catch (IOException e) {

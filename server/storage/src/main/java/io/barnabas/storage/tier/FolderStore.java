@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.storage.file.PlatformFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,6 +72,7 @@ final class FolderStore implements ObjectStore {
             if (channel.size() != sizeBytes) {
                 throw new IOException("The source of " + file + " has changed during the copy");
             }
+            assert ThreadRules.mayBlock();
             channel.force(true);
         }
     }

@@ -1,5 +1,6 @@
 package io.barnabas.simulation.broker;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
@@ -113,7 +114,7 @@ public final class ServerEnd implements SimConnection.End {
             blocking = context;
         }
         try {
-            handler.handle(context, request);
+            ThreadRules.runAsEventLoop(() -> handler.handle(context, request));
         } catch (RuntimeException e) {
             context.fail(e);
         }

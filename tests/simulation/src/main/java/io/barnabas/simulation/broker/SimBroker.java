@@ -329,7 +329,7 @@ public final class SimBroker {
     }
 
     private void listen() {
-        SimExecutor loop = thread("network thread");
+        SimExecutor loop = thread("network thread").asEventLoop();
         early.clear();
         network.listen(process, connection -> {
             ServerEnd end = new ServerEnd(
@@ -392,7 +392,7 @@ public final class SimBroker {
                 storage.scheduler(),
                 task -> stateChanges.execute(() -> ofProcess.runAwaiting(task)),
                 Runnable::run,
-                thread("group-coordinator-timer"),
+                thread("group-coordinator-timer").asEventLoop(),
                 thread("group-metadata-manager"),
                 thread("transaction-log-manager"),
                 thread("fetch-down-conversion"),
@@ -400,7 +400,7 @@ public final class SimBroker {
                 thread("record-unpacker"),
                 thread("group-assignor"),
                 thread("balancer"),
-                thread("tiered-storage"),
+                thread("tiered-storage").asEventLoop(),
                 // Run directly: a role change waits for the partition's events, and here both share one thread.
                 Runnable::run);
         logFeatures = BrokerFeatures.ofLogs(storageContext(executors));

@@ -58,7 +58,7 @@ public final class SimLink implements BrokerLink {
         this.target = target;
         this.clientId = clientId;
         this.onRefused = onRefused;
-        this.loop = new SimExecutor(network.queue(), process, "link of " + clientId);
+        this.loop = new SimExecutor(network.queue(), process, "link of " + clientId).asEventLoop();
     }
 
     @Override
@@ -175,7 +175,7 @@ public final class SimLink implements BrokerLink {
             one.timeout.cancel();
             ApiMessage response = Codec.decodeResponse(frame.apiKey(), frame.version(), frame.body());
             one.onResponded.run();
-            one.handler.onResponse(response, () -> {});
+            loop.runNow(() -> one.handler.onResponse(response, () -> {}));
         }
 
         @Override

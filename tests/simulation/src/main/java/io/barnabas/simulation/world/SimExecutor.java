@@ -1,5 +1,6 @@
 package io.barnabas.simulation.world;
 
+import io.barnabas.common.ThreadRules;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** A thread of a simulated process. It runs its tasks one at a time and in order, each after a short delay. */
-public final class SimExecutor extends AbstractExecutorService implements ScheduledExecutorService {
+public final class SimExecutor extends AbstractExecutorService implements ScheduledExecutorService, ThreadRules.Serial {
     private static final int MAX_DELAY_NS = 60_000;
     private static final int MAX_LATENESS_NS = 1_000_000;
 
@@ -25,6 +26,8 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
     private long lastNs;
     private int queued;
     private boolean shutdown;
+    private boolean isEventLoop;
+    private boolean running;
 
     public SimExecutor(EventQueue queue, SimProcess process, String name) {
         this(queue, process, name, thrown -> false);
@@ -61,9 +64,34 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         return queued == 0;
     }
 
+    /** Forbids its tasks to block. */
+    public SimExecutor asEventLoop() {
+        isEventLoop = true;
+        return this;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return running;
+    }
+
+    /** Runs a task at once as one of its own, as an event loop does with the bytes that it reads. */
+    public void runNow(Runnable task) {
+        running = true;
+        try {
+            if (isEventLoop) {
+                ThreadRules.runAsEventLoop(task);
+            } else {
+                task.run();
+            }
+        } finally {
+            running = false;
+        }
+    }
+
     private void run(Runnable task) {
         try {
-            task.run();
+            runNow(task);
         } catch (RuntimeException e) {
             if (!isExpected.test(e)) {
                 queue.fail(new IllegalStateException(process + "'s " + name + " failed: " + e, e));

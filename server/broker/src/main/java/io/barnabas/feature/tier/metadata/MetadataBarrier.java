@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets callers wait until one partition of {@code __remote_log_metadata} is replayed as far as it was committed when they called. It also
- * decides when the partition is loaded. It runs on the loop.
+ * decides when the partition is loaded.
  *
  * <p>The end comes from ListOffsets, which a new leader refuses while its high watermark lags (KIP-207). A fetch would report the lagging one.
  */
@@ -50,6 +50,7 @@ final class MetadataBarrier {
 
     /** Returns a future that completes on the loop. It fails with a {@link TimeoutException} after ten seconds at most. */
     CompletableFuture<MetadataPartition> await() {
+        assert loop.inLoop();
         Round round = open != null ? open : openRound();
         advance();
         return round.passed;
@@ -75,6 +76,7 @@ final class MetadataBarrier {
 
     /** Completes the rounds whose end is reached, and requests the ends that are missing. */
     void advance() {
+        assert loop.inLoop();
         MetadataPartition current = partition.get();
         List<Round> reached = rounds.stream()
                 .filter(round -> round.measured == current && round.endOffset <= current.position())

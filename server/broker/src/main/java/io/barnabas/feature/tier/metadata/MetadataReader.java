@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows all partitions of {@code __remote_log_metadata} as a consumer, with one waiting fetch per leader. It runs on the loop. */
+/** Follows all partitions of {@code __remote_log_metadata} as a consumer, with one waiting fetch per leader. */
 final class MetadataReader {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataReader.class);
     private static final Backoff BACKOFF = new Backoff(20, 1_000);
@@ -102,6 +102,7 @@ final class MetadataReader {
 
     /** Adapts the fetches to the cluster's metadata. */
     void update() {
+        assert loop.inLoop();
         TopicImage image = isFull ? null : topic.usable();
         Uuid newId = image == null ? Uuid.ZERO_UUID : image.topicId();
         if (!newId.equals(topicId)) {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** Produces records to {@code __remote_log_metadata} with acks=all. A retry can repeat a record, which the replay ignores. It runs on the loop. */
+/** Produces records to {@code __remote_log_metadata} with acks=all. A retry can repeat a record, which the replay ignores. */
 final class MetadataWriter {
     private static final short PRODUCE_VERSION = 9;
     private static final int REQUEST_TIMEOUT_MS = 10_000;
@@ -50,6 +50,7 @@ final class MetadataWriter {
 
     /** Returns a future that completes on the loop when the record is committed, or fails with REPLICA_NOT_AVAILABLE. */
     CompletableFuture<Void> write(int index, byte[] value) {
+        assert loop.inLoop();
         CompletableFuture<Void> committed = new CompletableFuture<>();
         attempt(index, value, loop.nowMs() + RETRY_MS, 1, committed);
         return committed;

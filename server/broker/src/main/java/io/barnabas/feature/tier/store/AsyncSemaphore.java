@@ -19,6 +19,7 @@ public final class AsyncSemaphore {
 
     /** Starts the work when it is its turn. The result completes on the loop. */
     public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> work) {
+        assert loop.inLoop();
         CompletableFuture<Void> turn = new CompletableFuture<>();
         if (free > 0) {
             free--;

@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier.store;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.coordination.ConfigStore;
@@ -226,6 +227,7 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
     }
 
     private <T> T await(CompletableFuture<T> request) throws IOException {
+        assert ThreadRules.mayBlock();
         try {
             return request.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

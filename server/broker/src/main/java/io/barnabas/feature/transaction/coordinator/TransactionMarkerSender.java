@@ -1,6 +1,7 @@
 package io.barnabas.feature.transaction.coordinator;
 
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.WriteTxnMarkersResponseData;
@@ -130,6 +131,7 @@ public final class TransactionMarkerSender {
 
     /** Groups the marker's partitions by leader and queues them for those brokers. */
     private void route(OutgoingMarker marker) {
+        assert ThreadRules.isOn(executor);
         if (closed || marker.term().isOver()) {
             return;
         }
@@ -170,6 +172,7 @@ public final class TransactionMarkerSender {
     }
 
     private void waitFor(OutgoingMarker marker) {
+        assert ThreadRules.isOn(executor);
         waiting.add(marker);
         if (wakeScheduled) {
             return;
@@ -192,6 +195,7 @@ public final class TransactionMarkerSender {
 
     /** Finds another leader for the markers of a stopped broker. */
     private void onMetadataChange() {
+        assert ThreadRules.isOn(executor);
         if (closed) {
             return;
         }

@@ -39,6 +39,11 @@ final class TopicPartitionLog implements CoordinatorLog {
     }
 
     @Override
+    public boolean isOnOwner() {
+        return owned.partition().isOnOwner();
+    }
+
+    @Override
     public long append(List<CoordinatorRecord> records, long timestampMs) {
         return append(new RecordBatchBuilder(compression), records, timestampMs, null);
     }

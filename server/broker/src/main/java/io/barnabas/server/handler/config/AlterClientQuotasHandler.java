@@ -2,6 +2,7 @@ package io.barnabas.server.handler.config;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.concurrent.Futures;
@@ -129,6 +130,7 @@ public final class AlterClientQuotasHandler implements RequestHandler<AlterClien
     }
 
     private static void throwIfUnknown(String host) {
+        assert ThreadRules.mayBlock();
         try {
             InetAddress.getByName(host);
         } catch (UnknownHostException e) {

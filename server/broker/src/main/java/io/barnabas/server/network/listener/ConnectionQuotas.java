@@ -1,5 +1,6 @@
 package io.barnabas.server.network.listener;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
 import java.net.InetAddress;
@@ -147,6 +148,7 @@ public final class ConnectionQuotas {
     }
 
     private static InetAddress resolve(String host) {
+        assert ThreadRules.mayBlock();
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {

@@ -1,6 +1,7 @@
 package io.barnabas.server.network.outgoing;
 
 import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.ThreadRules;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -40,6 +41,7 @@ final class HostLookup implements AutoCloseable {
     }
 
     private static List<InetAddress> look(String host) {
+        assert ThreadRules.mayBlock();
         try {
             return List.of(InetAddress.getAllByName(host));
         } catch (UnknownHostException e) {

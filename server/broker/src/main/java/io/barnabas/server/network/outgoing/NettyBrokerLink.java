@@ -76,6 +76,11 @@ final class NettyBrokerLink implements BrokerLink {
     }
 
     @Override
+    public boolean inLoop() {
+        return loop.inEventLoop();
+    }
+
+    @Override
     public void setReceiveBufferBytes(int bytes) {
         receiveBufferBytes = bytes;
     }
@@ -108,6 +113,7 @@ final class NettyBrokerLink implements BrokerLink {
     }
 
     private void drain() {
+        assert inLoop();
         drainScheduled.set(false);
         if (draining) {
             return;
@@ -149,8 +155,9 @@ final class NettyBrokerLink implements BrokerLink {
         return receiveBufferBytes > 0 ? bootstrap.option(ChannelOption.SO_RCVBUF, receiveBufferBytes) : bootstrap;
     }
 
-    /** Takes over a new connection and sends the waiting requests. Called on the event loop. */
+    /** Takes over a new connection and sends the waiting requests. */
     void onConnected(ConnectAttempt ended, LinkConnection made) {
+        assert inLoop();
         if (ended != attempt) {
             // The attempt is no longer needed.
             made.end();
@@ -164,8 +171,9 @@ final class NettyBrokerLink implements BrokerLink {
         made.maybeFlush();
     }
 
-    /** Fails the waiting requests after a failed attempt to connect. Called on the event loop. */
+    /** Fails the waiting requests after a failed attempt to connect. */
     void onNotConnected(ConnectAttempt ended, boolean refused, String reason) {
+        assert inLoop();
         if (ended == attempt) {
             attempt = null;
             notReached = true;
@@ -176,8 +184,9 @@ final class NettyBrokerLink implements BrokerLink {
         }
     }
 
-    /** Closes a broken connection and fails its requests. Called on the event loop. */
+    /** Closes a broken connection and fails its requests. */
     void onBroken(LinkConnection broken, Cause why, String reason) {
+        assert inLoop();
         if (broken != connection) {
             // This is not the active connection, so only a login can be waiting on it.
             broken.end().forEach(request -> {
@@ -193,7 +202,7 @@ final class NettyBrokerLink implements BrokerLink {
         }
     }
 
-    /** Closes a connection that the other broker no longer accepts. Called on the event loop. */
+    /** Closes a connection that the other broker no longer accepts. */
     void onRefused(LinkConnection refused, String reason) {
         LOG.error("Closing the connection to {}: {}", this, reason);
         onBroken(refused, Cause.MALFORMED, reason);

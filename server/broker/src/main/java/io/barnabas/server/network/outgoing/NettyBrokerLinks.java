@@ -2,6 +2,7 @@ package io.barnabas.server.network.outgoing;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.SharedThread;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.security.ClientSecurity;
@@ -82,7 +83,8 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
         int loops = Math.max(1, Math.min(MAX_LOOPS, Runtime.getRuntime().availableProcessors() / 2));
         this.transport = transport;
         this.allocator = NetworkTransport.newAllocator(loops);
-        this.group = new MultiThreadIoEventLoopGroup(loops, sharedThreads("broker-link-" + brokerId), transport.io());
+        this.group = new MultiThreadIoEventLoopGroup(
+                loops, ThreadRules.eventLoops(sharedThreads("broker-link-" + brokerId)), transport.io());
         this.fetcherLoops =
                 new DiskLoops(loops, "replica-fetcher-" + brokerId, transport.io(), transport.io(), spare -> {});
         this.connectTimeoutMs = connectTimeoutMs;

@@ -71,9 +71,10 @@ public final class AppendQueue implements Runnable {
         }
     }
 
-    /** Appends what waits, up to a size or a marker. Runs as an event of the partition's owner. */
+    /** Appends what waits, up to a size or a marker. */
     @Override
     public void run() {
+        assert hosted.owner().isCurrent();
         // The count is negative for a moment if refuseWaiting takes an append before add has counted it.
         int counted = Math.max(0, size.get());
         int taken = 0;

@@ -71,6 +71,7 @@ public final class HostedPartition implements OwnedPartition {
         this.partition = partition;
         this.owner = owner;
         this.listener = listener;
+        partition.setOwnerCheck(owner::isCurrent);
     }
 
     @Override
@@ -157,13 +158,15 @@ public final class HostedPartition implements OwnedPartition {
         return appends;
     }
 
-    /** The checks that an append must pass, in this order. Used only in events of the partition's owner. */
+    /** The checks that an append must pass, in this order. */
     List<AppendCheck> checks() {
+        assert owner.isCurrent();
         return checks;
     }
 
-    /** Refused batches that may be in the log already. Used only in events of the partition's owner. */
+    /** Refused batches that may be in the log already. */
     PendingDuplicates duplicates() {
+        assert owner.isCurrent();
         return duplicates;
     }
 
@@ -211,8 +214,9 @@ public final class HostedPartition implements OwnedPartition {
         return added != null && added.contains(brokerId);
     }
 
-    /** Reports the growth of the producer state after appends. Runs as an event of the partition's owner. */
+    /** Reports the growth of the producer state after appends. */
     void countProducers() {
+        assert owner.isCurrent();
         PartitionLog log = partition.log();
         long before = producerBytes;
         producerBytes = log == null ? 0 : log.producerBytes();
@@ -230,8 +234,9 @@ public final class HostedPartition implements OwnedPartition {
         }
     }
 
-    /** Wakes the waiting fetches of followers after the log has grown. Runs as an event of the partition's owner. */
+    /** Wakes the waiting fetches of followers after the log has grown. */
     void onLogEnd() {
+        assert owner.isCurrent();
         logEndWaits.onChange();
     }
 
@@ -248,15 +253,16 @@ public final class HostedPartition implements OwnedPartition {
         visibleWaits.onChange();
     }
 
-    /** Continues with a copy of the log in another directory. Runs as an event of the partition's owner. */
+    /** Continues with a copy of the log in another directory. */
     public void replaceLog(PartitionLog copy) {
         copy.setReadListener(this::onFetchChange);
         partition.replaceLog(copy);
         onFetchChange();
     }
 
-    /** Reports a change of the role or its state. Runs as an event of the partition's owner. */
+    /** Reports a change of the role or its state. */
     public void notifyRole() {
+        assert owner.isCurrent();
         verifications.onRoleChange();
         if (listener == null) {
             return;
@@ -271,10 +277,11 @@ public final class HostedPartition implements OwnedPartition {
 
     /**
      * Wakes requests with acks=all and consumers, and notifies the listener, after the high watermark has moved. Called by the code that
-     * moved it, in an event of the partition's owner.
+     * moved it.
      */
     @Override
     public void onHighWatermark() {
+        assert owner.isCurrent();
         produceWaits.onChange();
         visibleWaits.onChange();
         if (listener != null) {
@@ -284,7 +291,7 @@ public final class HostedPartition implements OwnedPartition {
 
     /**
      * Wakes the waiting requests after a change of the ISR, which can affect those with acks=all. An idle follower that has left it must be
-     * visited to join again. Runs as an event of the partition's owner.
+     * visited to join again.
      */
     public void onIsrChange() {
         onHighWatermark();
@@ -306,11 +313,9 @@ public final class HostedPartition implements OwnedPartition {
         owner.executeOnDiskThread(event);
     }
 
-    /**
-     * Notifies the listener of an appended marker that ends before {@code endOffset}. Runs as an event of the partition's owner, before the
-     * watermark moves on.
-     */
+    /** Notifies the listener of an appended marker that ends before {@code endOffset}, before the watermark moves on. */
     void onTransactionMarker(long producerId, short producerEpoch, boolean committed, long endOffset) {
+        assert owner.isCurrent();
         if (listener != null) {
             listener.onTransactionMarker(this, producerId, producerEpoch, committed, endOffset);
         }

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * events run one at a time.
  */
 public interface OwnedPartition {
-    /** The partition. Only events of its owner may change it. */
     Partition partition();
 
     /**
@@ -27,10 +26,7 @@ public interface OwnedPartition {
     /** As {@link #executeAlways}, but never on an event loop: for an event that calls fsync or reads much. */
     void executeOnDiskThread(Runnable event);
 
-    /**
-     * Called after the high watermark has moved. Waiting requests check again. Runs as an event of the partition's
-     * owner.
-     */
+    /** Called after the high watermark has moved. Waiting requests check again. */
     void onHighWatermark();
 
     /**
@@ -39,7 +35,7 @@ public interface OwnedPartition {
      */
     default void onFetchChange() {}
 
-    /** Called after records were copied from the leader. Runs as an event of the partition's owner. */
+    /** Called after records were copied from the leader. */
     default void onReplicated(int bytes) {}
 
     /** As {@link #append(MemoryRecords, short, VerificationGuard)}, for records that no transaction is verified for. */
@@ -48,8 +44,7 @@ public interface OwnedPartition {
     }
 
     /**
-     * Appends a coordinator's records like those of a producer, and notifies followers and fetches. Called in an event
-     * of the partition's owner.
+     * Appends a coordinator's records like those of a producer, and notifies followers and fetches.
      *
      * @param guard the result of the log's {@code startVerification}, for records that begin a transaction; null where
      *     nothing is verified

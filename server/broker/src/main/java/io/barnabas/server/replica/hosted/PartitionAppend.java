@@ -234,7 +234,7 @@ public final class PartitionAppend {
     }
 
     /**
-     * Runs the remaining checks in their order. Runs as an event of the partition's owner.
+     * Runs the remaining checks in their order.
      *
      * @return true if the caller must append the records; false if a check has kept or rejected them
      */
@@ -248,8 +248,9 @@ public final class PartitionAppend {
         return true;
     }
 
-    /** Continues with the result of the check that kept the append. Runs as an event of the partition's owner. */
+    /** Continues with the result of the check that kept the append. */
     void resume(AppendCheck.Result result) {
+        assert hosted().owner().isCurrent();
         if (apply(result) && runChecks()) {
             appendAll(hosted(), List.of(this));
         }
@@ -325,7 +326,7 @@ public final class PartitionAppend {
         return operation.check();
     }
 
-    /** Appends batches that came together; each has its own outcome. Runs as an event of the partition's owner. */
+    /** Appends batches that came together; each has its own outcome. */
     static void appendAll(HostedPartition hosted, List<PartitionAppend> group) {
         if (group.isEmpty()) {
             return;

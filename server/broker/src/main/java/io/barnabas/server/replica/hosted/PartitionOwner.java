@@ -2,6 +2,7 @@ package io.barnabas.server.replica.hosted;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.SharedThread;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -33,10 +34,15 @@ public final class PartitionOwner {
     /** How long a thread runs waiting events before the executor continues. A lower limit costs throughput. */
     static final long MAX_TURN_NS = 20_000_000;
 
+    private static final boolean ASSERTS = PartitionOwner.class.desiredAssertionStatus();
+
     private static final Logger LOG = LoggerFactory.getLogger(PartitionOwner.class);
 
     /** The number of accepted and unfinished events. The thread that raises it from 0 works until it is 0 again. */
     private final AtomicInteger pending = new AtomicInteger();
+
+    /** The thread in an event. Only set with assertions. Not volatile, because a thread only compares it with itself. */
+    private @Nullable Thread running;
 
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private final Executor successor;
@@ -59,6 +65,11 @@ public final class PartitionOwner {
         this.log = log;
         this.successor = successor;
         this.clockNs = clockNs;
+    }
+
+    /** Whether the caller runs in an event of this owner. Only for assertions: without them it is always true. */
+    public boolean isCurrent() {
+        return !ASSERTS || running == Thread.currentThread();
     }
 
     /** Monotonic time. */
@@ -124,10 +135,14 @@ public final class PartitionOwner {
         boolean isTurnOver = false;
         while (true) {
             Executor diskThreads = diskThreadsFor(waiting.element());
-            if ((isTurnOver || (diskThreads != null && diskThreads != ownThreads)) && isHandedOn(diskThreads)) {
+            if (!isTurnOver && (diskThreads == null || diskThreads == ownThreads)) {
+                run(waiting.remove());
+            } else if (isHandedOn(diskThreads)) {
                 return;
+            } else {
+                // The broker stops, and no other thread is left to run the event.
+                ThreadRules.runBlocking(() -> run(waiting.remove()));
             }
-            run(waiting.remove());
             if (pending.decrementAndGet() == 0) {
                 return;
             }
@@ -140,16 +155,13 @@ public final class PartitionOwner {
             (diskThreads == null ? successor : diskThreads).execute(() -> runWaiting(diskThreads));
             return true;
         } catch (RejectedExecutionException e) {
-            // The broker stops: this thread runs what is left.
             return false;
         }
     }
 
-    /**
-     * Runs the event and waits for it. For role changes, which are rare and answered together. Never call it on a network thread
-     * or within an event.
-     */
+    /** Runs the event and waits for it. For role changes, which are rare and answered together. */
     public void executeAndWait(Runnable event) {
+        assert ThreadRules.mayBlock() && !isCurrent();
         CountDownLatch done = new CountDownLatch(1);
         executeAlways(() -> {
             try {
@@ -177,7 +189,10 @@ public final class PartitionOwner {
     }
 
     /** Runs one event, and logs its failure. Events handle their own failures. A failure here is a bug, and must not stop the partition. */
-    private static void run(Runnable event) {
+    private void run(Runnable event) {
+        if (ASSERTS) {
+            running = Thread.currentThread();
+        }
         try {
             event.run();
         } catch (RuntimeException | Error e) {
@@ -185,6 +200,10 @@ public final class PartitionOwner {
                     "Unexpected error in a partition's event {}",
                     event.getClass().getName(),
                     Failures.triage(e));
+        } finally {
+            if (ASSERTS) {
+                running = null;
+            }
         }
     }
 }

@@ -71,6 +71,7 @@ final class PendingDuplicates {
     }
 
     private void finish(@Nullable LogAppendInfo original, @Nullable ApiException failure) {
+        assert hosted.owner().isCurrent();
         Waiting first = waiting.remove();
         if (!waiting.isEmpty()) {
             searchNext();

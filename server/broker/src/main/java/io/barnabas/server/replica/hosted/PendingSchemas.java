@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds appends with unknown schema ids while the schema registry is queried. Later batches of the same connection wait behind them, to
- * keep their order. Other producers continue. All methods are called in an event of the partition's owner.
+ * keep their order. Other producers continue.
  */
 final class PendingSchemas implements AppendCheck {
     /**
@@ -78,6 +78,7 @@ final class PendingSchemas implements AppendCheck {
 
     /** Continues the connection's waiting appends in order, up to the first one without a verdict. */
     private void release(String connection) {
+        assert hosted.owner().isCurrent();
         Queue<Waiting> waiting = byConnection.get(connection);
         while (waiting != null
                 && !waiting.isEmpty()

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds appends that would begin a transaction in a partition while its coordinator verifies them, or adds the partition (KIP-890). Later batches of the
- * same producer wait behind the first one, to keep their order. Other producers continue. All methods are called in an event of the
- * partition's owner.
+ * same producer wait behind the first one, to keep their order. Other producers continue.
  */
 final class PendingVerifications implements AppendCheck {
     /** The maximum number of waiting appends per producer. Clients have 5 requests in flight. Memory has a separate limit. */
@@ -123,6 +122,7 @@ final class PendingVerifications implements AppendCheck {
     }
 
     private void onOutcome(Producer producer, Verification verification, Errors outcome) {
+        assert hosted.owner().isCurrent();
         if (!byProducer.remove(producer, verification)) {
             return;
         }

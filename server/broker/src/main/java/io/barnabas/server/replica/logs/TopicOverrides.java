@@ -1,5 +1,6 @@
 package io.barnabas.server.replica.logs;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -154,6 +155,7 @@ public final class TopicOverrides implements Function<String, Map<String, String
     }
 
     private <T> T await(CompletableFuture<T> future) {
+        assert ThreadRules.mayBlock();
         try {
             return future.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

@@ -1,6 +1,7 @@
 package io.barnabas.server.replica.roles;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.replica.logs.PartitionLogs;
@@ -186,6 +187,7 @@ public final class DiskSteps {
 
         /** Returns when all steps have results, or one was left behind. */
         synchronized void await() {
+            assert ThreadRules.mayBlock();
             while (!ended) {
                 int before = results.size();
                 try {

@@ -2,6 +2,7 @@ package io.barnabas.server.replica.logs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.ManualLoop;
 import io.barnabas.common.TopicPartition;
@@ -17,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -72,6 +74,13 @@ class RoleDuringMoveTest {
                 ReplicaFixture.leaderAndIsr(1, leader, epoch, List.of(0, 1), 0), (short) 7);
     }
 
+    @Test
+    void shouldAssertThatOnlyItsOwnerReplacesTheLog() {
+        Partition partition = broker.manager.partition("orders", 0);
+
+        assertThrows(AssertionError.class, () -> partition.replaceLog(new InMemoryLog()));
+    }
+
     @ParameterizedTest
     @CsvSource({"0, false", "1, false", "0, true"})
     void shouldTakeTheCopyIfTheMoveEndsWhileTheRoleIsApplied(int leader, boolean originalFails) {
@@ -81,7 +90,7 @@ class RoleDuringMoveTest {
         broker.logs.afterLookUp = () -> {
             broker.logs.afterLookUp = () -> {};
             broker.logs.given = copy;
-            partition.replaceLog(copy);
+            broker.manager.forEachHosted((tp, hosted) -> hosted.executeAlways(() -> partition.replaceLog(copy)));
             if (originalFails) {
                 throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The log is closed");
             }

@@ -3,6 +3,7 @@ package io.barnabas.server.replica.roles;
 import static io.barnabas.server.replica.ReplicaFixture.TOPIC_ID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +67,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     private PartitionLogs logs;
     private LeaderAndIsrApplier applier;
     private Partition partition;
+    private PartitionOwner owner;
     private boolean otherServes;
     private boolean isDiskFull;
     private int leaderEpoch = 1;
@@ -117,6 +120,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         DamagedReplicas damaged = new DamagedReplicas(0, logs, peers, () -> 0);
         damaged.setOthers(this);
         partition = new Partition(TP, 0, 1, () -> 0, broker -> true);
+        owner = new PartitionOwner(Runnable::run, () -> 0, partition::log);
         PartitionRegistry registry = new PartitionRegistry(new MetadataCache());
         applier = new LeaderAndIsrApplier(
                 0,
@@ -128,7 +132,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
                 damaged,
                 tp -> new HostedPartition(
                         partition,
-                        new PartitionOwner(Runnable::run, () -> 0, partition::log),
+                        owner,
                         registry.trafficOf(tp.topic(), new BrokerTraffic(new Metrics())),
                         null,
                         new ProducerMemory(HeapShare.fixed(0), () -> 0, () -> 0, new Metrics()),
@@ -164,7 +168,9 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
     private void assertNotServed() {
         assertThrows(ApiException.class, () -> partition.offsetSnapshot(-1));
-        assertThrows(ApiException.class, () -> partition.appendAsLeader(Batches.of("value"), (short) 1));
+        assertInstanceOf(
+                ApiException.class,
+                assertThrows(CompletionException.class, this::appendAsLeader).getCause());
     }
 
     private int straysAfterACheck(boolean inSync) {
@@ -186,7 +192,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
         log().repair().updateErasureMark(mark -> CURRENT);
         sendState(0, 0);
-        assertEquals(3, partition.appendAsLeader(Batches.of("value"), (short) 1).firstOffset());
+        assertEquals(3, appendAsLeader());
     }
 
     @Test
@@ -328,7 +334,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         sendState(0, 0);
 
         // Then
-        assertEquals(3, partition.appendAsLeader(Batches.of("value"), (short) 1).firstOffset());
+        assertEquals(3, appendAsLeader());
         assertEquals(4, partition.logEnd(leaderEpoch).endOffset());
         manager.close();
         start();
@@ -341,7 +347,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
         assertEquals(new EpochEndOffset(1, 1), elect());
 
-        assertEquals(1, partition.appendAsLeader(Batches.of("value"), (short) 1).firstOffset());
+        assertEquals(1, appendAsLeader());
         assertEquals(1, straysAfterACheck(true));
     }
 
@@ -370,5 +376,12 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
 
         // Then
         assertEquals(CURRENT, log().repair().erasureMark());
+    }
+
+    private long appendAsLeader() {
+        return CompletableFuture.supplyAsync(
+                        () -> partition.appendAsLeader(Batches.of("value"), (short) 1), owner::executeAlways)
+                .join()
+                .firstOffset();
     }
 }

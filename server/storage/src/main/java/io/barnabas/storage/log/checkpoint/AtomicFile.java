@@ -2,6 +2,7 @@ package io.barnabas.storage.log.checkpoint;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.storage.file.PlatformFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -63,6 +64,7 @@ public final class AtomicFile {
                 channel.write(bytes);
             }
             if (sync) {
+                assert ThreadRules.mayBlock();
                 channel.force(true);
             }
         } catch (IOException e) {
@@ -79,6 +81,7 @@ public final class AtomicFile {
     /** Forces what was written without {@code sync} to the device. Does nothing if there is no file. */
     public static void flush(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            assert ThreadRules.mayBlock();
             channel.force(true);
         } catch (NoSuchFileException e) {
             return;

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log.index;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
@@ -168,6 +169,7 @@ abstract class IndexFile {
             synced = true;
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            assert ThreadRules.mayBlock();
             channel.force(true);
         } catch (IOException e) {
             // Without a file descriptor, the next flush has to try again.

@@ -2,6 +2,7 @@ package io.barnabas.storage.log.index;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
 import java.io.Closeable;
@@ -348,6 +349,7 @@ public final class TransactionIndex {
         if (!synced) {
             writeAll(new ArrayList<>(unwritten));
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                assert ThreadRules.mayBlock();
                 channel.force(true);
             }
             synced = true;

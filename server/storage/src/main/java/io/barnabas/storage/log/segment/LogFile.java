@@ -2,6 +2,7 @@ package io.barnabas.storage.log.segment;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.encryption.SegmentKey;
@@ -239,6 +240,7 @@ final class LogFile {
         // A failure to open the file loses no data, unlike a failed fsync.
         FileChannel open = channel();
         try {
+            assert ThreadRules.mayBlock();
             open.force(true);
         } catch (ClosedChannelException e) {
             throw e;
@@ -287,6 +289,7 @@ final class LogFile {
                     copy.write(piece);
                 }
             }
+            assert ThreadRules.mayBlock();
             copy.force(true);
             logLock.lock();
             try {
