@@ -268,11 +268,11 @@ final class NonBlockingReader {
             read.prepare(local, offsets, reader, blocking);
         } finally {
             watch.end();
+            // The directory must not keep a deleted log in memory.
+            List<PreparedRead> ofLog = reads;
+            local.logDir().readers(read.isolation).keep(nowNs(), read.heapBytes(), () -> ofLog.remove(read));
+            listener.run();
         }
-        // The directory must not keep a deleted log in memory.
-        List<PreparedRead> ofLog = reads;
-        local.logDir().readers(read.isolation).keep(nowNs(), read.heapBytes(), () -> ofLog.remove(read));
-        listener.run();
     }
 
     /** Estimates the size of a read from the average size of its segment's records. */

@@ -79,10 +79,13 @@ final class PreparedRead {
             }
             failure = new ApiException(Errors.KAFKA_STORAGE_ERROR, "Error while reading " + local.topicPartition(), e);
         } catch (RuntimeException | Error e) {
+            // Set first, because triage throws a failed assertion again.
+            failure = new IllegalStateException(e);
             failure = Failures.triage(e);
+        } finally {
+            doneNs = local.context().time().nanoseconds();
+            isDone = true;
         }
-        doneNs = local.context().time().nanoseconds();
-        isDone = true;
     }
 
     private LogSegment segmentOf(FileRecords records, LocalLog log) throws IOException {

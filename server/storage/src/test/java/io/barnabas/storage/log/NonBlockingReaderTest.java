@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.ControlRecordType;
@@ -101,6 +102,21 @@ class NonBlockingReaderTest {
         assertLikeBlockingRead(100, 10_000, tryRead(100, 10_000));
         assertEquals(0, tryRead(101, 10_000).records().sizeInBytes());
         assertEquals(0, fixture.readers.waiting());
+    }
+
+    @Test
+    void shouldEndAPreparationWhoseAssertionFails() {
+        // Given
+        append(3, 10);
+        age();
+        tryRead(1, 1_000);
+
+        // When
+        assertThrows(AssertionError.class, () -> ThreadRules.runAsEventLoop(fixture.readers::runAll));
+
+        // Then
+        assertEquals(1, notifications);
+        assertThrows(IllegalStateException.class, () -> tryRead(1, 1_000));
     }
 
     @Test
