@@ -94,6 +94,11 @@ final class CoordinatorLoader {
         return null;
     }
 
+    /** Whether {@link #load} would read nothing. */
+    boolean isAtEnd() {
+        return offset >= currentLog.get().logEndOffset();
+    }
+
     private MemoryRecords inMemory(FetchDataInfo piece) throws IOException {
         if (!(piece.records() instanceof FileRecords file)) {
             return (MemoryRecords) piece.records();

@@ -274,7 +274,16 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
                     serde,
                     settings.reporter());
             if (loader.load(settings.loadBufferBytes(), () -> !closed && load.isWanted()) != null) {
-                load.target().owned().executeAlways(() -> finish(load, loader, schedulerMs));
+                OwnedPartition owned = load.target().owned();
+                Runnable finish = () -> finish(load, loader, schedulerMs);
+                owned.executeAlways(() -> {
+                    if (loader.isAtEnd()) {
+                        finish.run();
+                    } else {
+                        // This event may run on an event loop, which must not read the rest.
+                        owned.executeOnDiskThread(finish);
+                    }
+                });
             }
         } catch (Exception e) {
             onLoadFailed(load, e);

@@ -1,6 +1,7 @@
 package io.barnabas.feature.group.coordinator;
 
 import io.barnabas.common.ManualLoop;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -207,7 +208,7 @@ public final class OffsetsPartition implements OwnedPartition {
 
     @Override
     public void executeOnDiskThread(Runnable event) {
-        executeAlways(event);
+        executeAlways(() -> ThreadRules.runBlocking(event));
     }
 
     @Override
@@ -220,11 +221,11 @@ public final class OffsetsPartition implements OwnedPartition {
     }
 
     /** Events that cannot be refused wait for their turn until {@link #release}. */
-    void hold() {
+    public void hold() {
         holding = true;
     }
 
-    void release() {
+    public void release() {
         holding = false;
         held.forEach(Runnable::run);
         held.clear();

@@ -2,6 +2,7 @@ package io.barnabas.server.coordinator.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorResult;
@@ -42,5 +43,22 @@ class CoordinatorShardsTest {
 
         // Then
         assertEquals(List.of("NOT_COORDINATOR", "NOT_COORDINATOR", "served"), heard);
+    }
+
+    @Test
+    void shouldLeaveTheEventLoopToReadAMarkerThatFollowsTheLoad() {
+        // Given
+        partition.becomeLeader();
+        partition.hold();
+        partition.loader.run();
+        partition.appendMarker(1, true);
+
+        // When
+        ThreadRules.runAsEventLoop(partition::release);
+        partition.advanceWatermark(1);
+        send();
+
+        // Then
+        assertEquals(List.of("served"), heard);
     }
 }
