@@ -255,12 +255,17 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
 
     private void hand(Task next) {
         task = next;
-        if (next == Task.APPEND) {
+        if (next == Task.APPEND && !mayStartEarlier()) {
             owned.executeAlways(this);
         } else {
             // A truncation reads segments to rebuild the producer state, and may call fsync.
             owned.executeOnDiskThread(this);
         }
+    }
+
+    /** Whether the append may truncate the log, because it is empty and the leader's first batch can begin before it. */
+    private boolean mayStartEarlier() {
+        return fetchOffset > 0 && fetchOffset == logStartOffset;
     }
 
     /** Whether the response contains anything new for this partition. */

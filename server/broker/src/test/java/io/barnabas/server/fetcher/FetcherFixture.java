@@ -1,6 +1,7 @@
 package io.barnabas.server.fetcher;
 
 import io.barnabas.common.ManualLoop;
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
@@ -149,7 +150,7 @@ final class FetcherFixture {
 
         @Override
         public void executeOnDiskThread(Runnable event) {
-            executeAlways(event);
+            executeAlways(() -> ThreadRules.runBlocking(event));
         }
 
         @Override

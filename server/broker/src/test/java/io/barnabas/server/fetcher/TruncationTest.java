@@ -9,6 +9,7 @@ import static io.barnabas.server.fetcher.LeaderFetchersTest.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
@@ -54,6 +55,21 @@ class TruncationTest {
 
         // Then
         assertEquals(before + 1, replica.fetchChanges);
+    }
+
+    @Test
+    void shouldLeaveTheEventLoopToStartAnEmptyLogAtTheLeadersFirstBatch() {
+        // Given
+        Owned replica = broker.owned.computeIfAbsent(FetcherFixture.orders(0), Owned::new);
+        replica.log.truncateFullyAndStartAt(1);
+        broker.follow(0, 2, 0);
+
+        // When
+        ThreadRules.runAsEventLoop(() -> broker.link().respond(response(data(0, 0, records(0, 0, "a", "b")))));
+
+        // Then
+        assertEquals(0, replica.log.logStartOffset());
+        assertEquals(2, replica.log.logEndOffset());
     }
 
     @Test
