@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** An event loop or scheduler that runs when the test says so, with a clock of its own. Any thread may add tasks. */
-public final class ManualLoop extends AbstractExecutorService implements ScheduledExecutorService {
+public final class ManualLoop extends AbstractExecutorService implements ScheduledExecutorService, ThreadRules.Serial {
     /** The periodic tasks. Only the test runs them. */
     public final List<Runnable> periodic = new CopyOnWriteArrayList<>();
 
@@ -21,12 +21,26 @@ public final class ManualLoop extends AbstractExecutorService implements Schedul
     private final List<Runnable> tasks = new ArrayList<>();
 
     private volatile long nowMs;
+    private volatile boolean isStrict;
+    private volatile boolean running;
+
+    /** From now on, only the tasks of {@link #run} count as on this loop. Until then, the test itself does. */
+    public void beStrict() {
+        isStrict = true;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return running || !isStrict;
+    }
 
     /** Runs the tasks without a delay, and those that they add. */
     public void run() {
         Runnable task;
         while ((task = takeNext()) != null) {
+            running = true;
             task.run();
+            running = false;
         }
     }
 

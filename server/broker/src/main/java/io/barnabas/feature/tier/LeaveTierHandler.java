@@ -29,13 +29,14 @@ record LeaveTierHandler(TierContext context) {
                 ApiKeys.LEAVE_TIER,
                 (sender, request) -> {
                     Permissions.requireCluster(sender, AclOperation.CLUSTER_ACTION);
-                    return context.onLoop(completedFuture(request)).thenCompose(this::serve);
+                    return completedFuture(request).thenComposeAsync(this::serve, context.loop());
                 },
                 (error, message) ->
                         new LeaveTierResponseData().setErrorCode(error.code()).setErrorMessage(message));
     }
 
     private CompletableFuture<LeaveTierResponseData> serve(LeaveTierRequestData request) {
+        assert context.loop().inLoop();
         String topic = context.broker().metadataCache().image().topicName(request.topicId());
         if (topic == null) {
             throw Errors.UNKNOWN_TOPIC_ID.exception("It does not know the topic");

@@ -77,6 +77,8 @@ record TierContext(
 
     /** Returns a future that completes on the loop like the given one. */
     <T> CompletableFuture<T> onLoop(CompletableFuture<T> future) {
+        // Another thread would run the next stage itself if the loop is faster.
+        assert loop.inLoop();
         return future.whenCompleteAsync((value, thrown) -> {}, loop);
     }
 

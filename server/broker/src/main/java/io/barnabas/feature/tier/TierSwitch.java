@@ -82,8 +82,10 @@ record TierSwitch(TierContext context, ReplicaPoll replicas) implements ConfigCh
             String refusal) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         context.finish(
-                context.onLoop(completedFuture(null))
-                        .thenCompose(nothing -> step.apply(new Topic(this, entity.name(), Tiering.isPurging(after)))),
+                completedFuture(null)
+                        .thenComposeAsync(
+                                nothing -> step.apply(new Topic(this, entity.name(), Tiering.isPurging(after))),
+                                context.loop()),
                 (done, reason) -> {
                     if (reason == null) {
                         result.complete(null);

@@ -96,6 +96,23 @@ class TierSwitchTest {
     }
 
     @Test
+    void shouldLeaveTheThreadOfARequestBeforeItsFirstStep() {
+        // Given
+        LeaveTierRequestData request =
+                new LeaveTierRequestData().setTopicId(broker.log().topicId().orElseThrow());
+        broker.cluster.links.loop.beStrict();
+
+        // When
+        serve(request);
+        CompletableFuture<Void> checked = check(PURGING, ON);
+        broker.cluster.links.loop.run();
+
+        // Then
+        assertEquals(Errors.NONE.code(), ((LeaveTierResponseData) serve(request)).errorCode());
+        assertFalse(checked.isCompletedExceptionally());
+    }
+
+    @Test
     void shouldEndAStallAndDiscardACopyInFlightWhenCopiesAreDisabled() {
         // Given
         broker.store.isDown = true;
