@@ -1,6 +1,7 @@
 package io.barnabas.server.network.outgoing;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.metadata.EndPoint;
 import io.netty.channel.Channel;
@@ -45,11 +46,9 @@ final class ConnectAttempt {
         this.security = links.security(endPoint);
     }
 
-    /**
-     * Resolves the host and starts to connect. Call it on the event loop. The result is also delivered there, never before this method
-     * returns.
-     */
+    /** Resolves the host and starts to connect. The result is delivered on the event loop, never before this method returns. */
     void start() {
+        assert link.inLoop();
         links.hosts()
                 .addresses(endPoint.host())
                 .whenCompleteAsync(
@@ -64,8 +63,9 @@ final class ConnectAttempt {
                         link.loop());
     }
 
-    /** Abandons the attempt and closes its connection. Call it on the event loop. */
+    /** Abandons the attempt and closes its connection. */
     void end() {
+        assert link.inLoop();
         if (current != null) {
             current.end();
         }
@@ -93,7 +93,14 @@ final class ConnectAttempt {
                     }
                 })
                 .connect(new InetSocketAddress(address, endPoint.port()))
-                .addListener((ChannelFuture connected) -> onTried(connected));
+                .addListener((ChannelFuture connected) -> {
+                    if (link.inLoop()) {
+                        onTried(connected);
+                    } else {
+                        // Netty reports on its global thread that it could not open a socket.
+                        Loop.tryExecute(link.loop(), () -> onTried(connected));
+                    }
+                });
     }
 
     static SslHandler newTlsHandler(SSLEngine engine) {

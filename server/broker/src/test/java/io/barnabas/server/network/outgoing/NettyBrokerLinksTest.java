@@ -2,11 +2,13 @@ package io.barnabas.server.network.outgoing;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.AlterPartitionRequestData;
 import io.barnabas.common.message.AlterPartitionResponseData;
@@ -38,6 +40,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -122,6 +125,28 @@ class NettyBrokerLinksTest {
         int bytes = receiveBufferBytesOfNewSocket(link);
         assertTrue(bytes == 20_000 || bytes == 40_000, "Linux doubles the size, but it is " + bytes);
     }
+
+    @Test
+    void shouldFailOnItsEventLoopIfNoSocketCanBeOpened() throws Exception {
+        // Given a class that Netty cannot instantiate, which fails like a lack of file descriptors
+        NetworkTransport nio = NetworkTransport.nio();
+        var transport = new NetworkTransport(nio.name(), nio.io(), nio.serverChannel(), Unopenable.class);
+        try (var broken =
+                new NettyBrokerLinks(1, 2_000, id -> {}, Time.SYSTEM, to -> ClientSecurity.PLAINTEXT, transport)) {
+            BrokerLink link =
+                    broken.open(2, new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", 1), "1");
+            Outcomes outcomes = new Outcomes();
+
+            // When
+            send(link, outcomes, 2 * PATIENCE_MS);
+
+            // Then
+            assertEquals(Cause.UNREACHABLE, outcomes.next().why());
+            assertFalse(link.loop().submit(ThreadRules::mayBlock).get());
+        }
+    }
+
+    public abstract static class Unopenable extends NioSocketChannel {}
 
     @Test
     void shouldLeaveTheReceiveBufferToTheSystemWithoutASize() {
