@@ -287,7 +287,7 @@ public final class TransactionIndex {
         keepFirst(kept);
     }
 
-    private void keepFirst(Checksum kept) throws IOException {
+    private synchronized void keepFirst(Checksum kept) throws IOException {
         int keep = kept.entries();
         checksum = kept;
         recent = null;
