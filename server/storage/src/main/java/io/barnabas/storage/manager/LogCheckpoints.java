@@ -32,7 +32,9 @@ final class LogCheckpoints {
     private static final class Entry {
         private final LogDir dir;
         private final OffsetCheckpointFile file;
-        private Map<TopicPartition, Long> written = Map.of();
+
+        /** Loading threads read it without the monitor, which a write holds while it waits for the disk. */
+        private volatile Map<TopicPartition, Long> written = Map.of();
 
         Entry(LogDir dir, String name) {
             this.dir = dir;
