@@ -18,18 +18,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * a response without a record. So a response has an empty batch only between two others, or alone if nothing else can advance the
  * consumer's position.
  *
- * <p>That takes a look at each header. An empty file marks the logs that need it. Changes need the log's lock.
+ * <p>That takes a look at each header. An empty file marks the logs that need it.
  */
 final class EmptyBatches {
     /** The most empty batches that one read skips. The consumer then gets the last of them, and fetches again. */
     private static final int MAX_SKIPPED = 100_000;
 
+    private final LogLock lock;
     private final LogSegments segments;
     private final AtomicBoolean isMarkUnflushed = new AtomicBoolean();
     /** The offset below which all empty batches lie. 0 while the log has no mark. */
     private volatile long endOffset;
 
-    EmptyBatches(LogSegments segments) {
+    EmptyBatches(LogLock lock, LogSegments segments) {
+        this.lock = lock;
         this.segments = segments;
     }
 
@@ -40,6 +42,7 @@ final class EmptyBatches {
 
     /** Marks the log as having empty batches below this offset. Call it before they are written. */
     void expectBelow(Path directory, long offset) throws IOException {
+        assert lock.isHeldByCurrentThread();
         if (endOffset == 0) {
             Files.write(directory.resolve(LogFileNames.EMPTY_BATCHES), new byte[0]);
             isMarkUnflushed.set(true);

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 final class LocalLog {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LocalLog");
 
+    private final LogLock lock;
     private final LogContext context;
     private final LogTopicId topicId;
     private final LogSegments segments;
@@ -56,6 +57,7 @@ final class LocalLog {
     private volatile Runnable missingFileListener = () -> {};
 
     LocalLog(
+            LogLock lock,
             LogContext context,
             Path directory,
             LogConfig config,
@@ -63,6 +65,7 @@ final class LocalLog {
             LogSegments segments,
             RollMarks marks,
             TxnIndexChecksums checksums) {
+        this.lock = lock;
         this.checksums = checksums;
         this.marks = marks;
         this.context = context;
@@ -70,9 +73,14 @@ final class LocalLog {
         this.config = config;
         this.topicId = topicId;
         this.segments = segments;
-        this.gaps = new LogGaps(segments);
-        this.emptyBatches = new EmptyBatches(segments);
+        this.gaps = new LogGaps(lock, segments);
+        this.emptyBatches = new EmptyBatches(lock, segments);
         this.lastFlushedTime = context.time().milliseconds();
+    }
+
+    /** Whether this thread holds the log's lock. For assertions. */
+    boolean holdsLock() {
+        return lock.isHeldByCurrentThread();
     }
 
     LogContext context() {
@@ -171,6 +179,7 @@ final class LocalLog {
 
     /** Publishes a new end: readers may now read up to it. */
     void updateLogEndOffset(long endOffset) {
+        assert holdsLock();
         LogSegment active = segments.last();
         logEndOffset = new LogOffsetMetadata(endOffset, active.baseOffset(), active.size());
         if (recoveryPoint > endOffset) {
@@ -178,8 +187,9 @@ final class LocalLog {
         }
     }
 
-    /** Counts appended bytes that are not flushed yet. Called by one thread at a time. */
+    /** Counts appended bytes that are not flushed yet. */
     void noteUnflushed(long bytes) {
+        assert holdsLock();
         appendedBytes = appendedBytes + bytes;
     }
 
@@ -188,12 +198,14 @@ final class LocalLog {
     }
 
     void updateRecoveryPoint(long offset) throws IOException {
+        assert holdsLock();
         marks.removeUpTo(directory, offset);
         recoveryPoint = offset;
     }
 
     /** Appends with one write. */
     void append(List<MemoryRecords> records, long lastOffset) throws IOException {
+        assert holdsLock();
         LogSegment active = segments.last();
         if (active.size() == 0) {
             active.begin(keyForNewSegments());
@@ -220,6 +232,7 @@ final class LocalLog {
 
     /** Closes the active segment to appends and opens a new one at {@code expectedNextOffset}, or at the end. */
     LogSegment roll(long expectedNextOffset) throws IOException {
+        assert holdsLock();
         long start = context.time().milliseconds();
         long baseOffset = Math.max(expectedNextOffset, logEndOffset.messageOffset());
         LogSegment active = segments.last();
@@ -291,6 +304,7 @@ final class LocalLog {
 
     /** Removes segments from the log. The caller deletes their files. */
     void removeSegments(List<LogSegment> gone) {
+        assert holdsLock();
         segments.removeAll(gone);
     }
 
@@ -306,6 +320,7 @@ final class LocalLog {
 
     /** Truncates the log to {@code offset}, which must be in the last segment. */
     void truncateTo(long offset) throws IOException {
+        assert holdsLock();
         marks.removeAbove(directory, offset);
         segments.last().truncateTo(offset);
         updateLogEndOffset(offset);
@@ -313,6 +328,7 @@ final class LocalLog {
 
     /** Deletes everything. The log continues at {@code offset}. Returns the removed segments. */
     List<LogSegment> truncateFullyAndStartAt(long offset) throws IOException {
+        assert holdsLock();
         marks.removeAbove(directory, -1);
         // Until the old segments are gone, recovery must not take the distance to the new one for a gap of compaction.
         marks.add(directory, offset < segments.first().baseOffset() ? offset + 1 : offset);
@@ -331,6 +347,7 @@ final class LocalLog {
 
     /** Removes the roll mark of {@link #truncateFullyAndStartAt}, after the segments that it has returned are deleted. */
     void onRestarted(long offset) throws IOException {
+        assert holdsLock();
         marks.removeUpTo(directory, offset + 1);
     }
 
@@ -351,6 +368,7 @@ final class LocalLog {
 
     /** Renames the partition's directory. See {@link PlatformFiles#renameInUse} for {@code closeFiles}. */
     void renameDir(String newName, PlatformFiles.Change closeFiles) throws IOException {
+        assert holdsLock();
         Path target = directory.resolveSibling(newName);
         synchronized (directoryLock) {
             logDir().takeName(newName, () -> PlatformFiles.renameInUse(directory, target, closeFiles));
@@ -362,6 +380,7 @@ final class LocalLog {
     }
 
     void closeUntilUse() throws IOException {
+        assert holdsLock();
         for (LogSegment segment : segments.all()) {
             segment.closeUntilUse();
         }
@@ -369,6 +388,7 @@ final class LocalLog {
 
     /** Marks the log as closed. Nothing is appended any more, and failures of the disk no longer count. */
     void markClosed() {
+        assert holdsLock();
         closed = true;
     }
 

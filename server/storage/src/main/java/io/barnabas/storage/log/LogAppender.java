@@ -254,7 +254,7 @@ final class LogAppender {
         }
     }
 
-    /** Opens a new segment. The caller holds the lock. */
+    /** Opens a new segment. */
     void roll(long expectedNextOffset) throws IOException {
         LogSegment rolled = local.roll(expectedNextOffset);
         // With a snapshot at each segment's start, recovery of a segment need not read the ones before it.

@@ -16,14 +16,15 @@ import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * The offsets whose segments another program has removed or emptied. A gap reaches from the base offset of such a segment to the next
- * segment. An empty file marks it, because a restart could not tell it from the work of retention or compaction. Changes need the log's
- * lock.
+ * segment. An empty file marks it, because a restart could not tell it from the work of retention or compaction.
  */
 final class LogGaps {
+    private final LogLock lock;
     private final LogSegments segments;
     private final NavigableSet<Long> starts = new ConcurrentSkipListSet<>();
 
-    LogGaps(LogSegments segments) {
+    LogGaps(LogLock lock, LogSegments segments) {
+        this.lock = lock;
         this.segments = segments;
     }
 
@@ -68,12 +69,14 @@ final class LogGaps {
     }
 
     void add(Path directory, long start) throws IOException {
+        assert lock.isHeldByCurrentThread();
         Files.write(LogFileNames.file(directory, start, LogFileNames.MISSING), new byte[0]);
         starts.add(start);
     }
 
     /** Forgets the gaps that lie below the log start offset. */
     void removeBelow(Path directory, long logStartOffset) throws IOException {
+        assert lock.isHeldByCurrentThread();
         while (!starts.isEmpty() && endOf(starts.first()) <= logStartOffset) {
             PlatformFiles.deleteIfExists(LogFileNames.file(directory, starts.first(), LogFileNames.MISSING));
             starts.pollFirst();
@@ -93,6 +96,7 @@ final class LogGaps {
 
     /** Forgets the gaps that a truncation has removed. */
     void removeFrom(Path directory, long offset) throws IOException {
+        assert lock.isHeldByCurrentThread();
         while (!starts.isEmpty() && starts.last() >= offset) {
             PlatformFiles.deleteIfExists(LogFileNames.file(directory, starts.last(), LogFileNames.MISSING));
             starts.pollLast();

@@ -93,7 +93,7 @@ public final class LogLifecycle {
         }
     }
 
-    /** Closes all files until their next use. The caller holds the lock. */
+    /** Closes all files until their next use. */
     void closeUntilUse() throws IOException {
         local.closeUntilUse();
         replacements.closeUntilUse();

@@ -51,6 +51,7 @@ public final class LogLoader {
     private final Path directory;
     private final LogConfig config;
     private final String ident;
+    private final LogLock lock;
     private final LogSegments segments = new LogSegments();
     private final TxnIndexChecksums checksums = new TxnIndexChecksums(segments);
     private final BooleanSupplier cancelled;
@@ -100,6 +101,7 @@ public final class LogLoader {
         this.config = config;
         this.checkpoint = checkpoint;
         this.ident = ident(context);
+        this.lock = new LogLock(context.logDir().watch());
     }
 
     /**
@@ -133,7 +135,7 @@ public final class LogLoader {
      */
     public void begin() throws IOException {
         TopicPartition tp = context.topicPartition();
-        epochs = new LeaderEpochFileCache(tp, new LeaderEpochCheckpointFile(directory));
+        epochs = new LeaderEpochFileCache(tp, new LeaderEpochCheckpointFile(directory), lock);
         confirmLogStart();
         topicId = new LogTopicId(tp, directory);
         names = LogFileNames.list(directory);
@@ -144,7 +146,7 @@ public final class LogLoader {
                 : null;
         names = new RecoveryFiles(directory, ident, this::keyOf).settle(names);
         unindexed = loadSegments(names);
-        producers = new ProducerState(context, directory, snapshots(names));
+        producers = new ProducerState(lock, context, directory, snapshots(names));
         marks = new RollMarks(names);
         recovery = new LogRecovery(context, checkpoint, segments, marks, epochs, producers, cancelled);
         recovery.begin();
@@ -195,6 +197,15 @@ public final class LogLoader {
      * @throws LoadCancelledException when it was cancelled; the files are in the same state as after a crash
      */
     public UnifiedLog finish() throws IOException {
+        lock.lockForLoading();
+        try {
+            return recoverAndAssemble();
+        } finally {
+            lock.unlockAfterLoading();
+        }
+    }
+
+    private UnifiedLog recoverAndAssemble() throws IOException {
         List<LogSegment> toIndex = segments.all().stream()
                 .filter(segment -> unindexed.contains(segment.baseOffset()))
                 .toList();
@@ -268,7 +279,7 @@ public final class LogLoader {
     }
 
     private UnifiedLog assemble(long logEndOffset, boolean wasTiered) throws IOException {
-        LocalLog local = new LocalLog(context, directory, config, topicId, segments, marks, checksums);
+        LocalLog local = new LocalLog(lock, context, directory, config, topicId, segments, marks, checksums);
         local.useKey(key);
         local.gaps().load(directory, names);
         if (names.contains(LogFileNames.EMPTY_BATCHES)) {
@@ -286,7 +297,7 @@ public final class LogLoader {
                         ? Math.min(checkpoint.recoveryPoint(), logEndOffset)
                         : Math.min(Math.max(checkpoint.recoveryPoint(), 0L), logEndOffset));
         segments.last().prepareForAppends();
-        UnifiedLog log = new UnifiedLog(local, epochs, producers, logStartOffset, wasTiered);
+        UnifiedLog log = new UnifiedLog(lock, local, epochs, producers, logStartOffset, wasTiered);
         if (logStartOffset < local.gaps().firstOffset()) {
             log.offsets.moveLocalStartOffset(local.gaps().firstOffset());
         }

@@ -26,4 +26,13 @@ final class LogLock extends ReentrantLock {
         super.unlock();
         watch.end();
     }
+
+    /** Takes the lock without the watch. No client waits for a log that is being loaded, and a long recovery is no hanging disk. */
+    void lockForLoading() {
+        super.lock();
+    }
+
+    void unlockAfterLoading() {
+        super.unlock();
+    }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The offsets that limit reads: log start offset, last stable offset and high watermark. It also knows for how long a position on disk
- * stays valid. Changes need the log's lock. Reads are safe from any thread.
+ * stays valid. Reads are safe from any thread.
  */
 final class LogOffsets {
     private final LocalLog local;
@@ -117,6 +117,7 @@ final class LogOffsets {
 
     /** Moves the local start offset, up or down; the high watermark is never below it. */
     void moveLocalStartOffset(long offset) {
+        assert local.holdsLock();
         remoteEnd = offset;
         if (highWatermark() < offset) {
             updateHighWatermark(new LogOffsetMetadata(offset));
@@ -136,6 +137,7 @@ final class LogOffsets {
 
     /** Moves the high watermark, up or down, but within the log. */
     void updateHighWatermark(LogOffsetMetadata offset) {
+        assert local.holdsLock();
         LogOffsetMetadata end = local.logEndOffsetMetadata();
         LogOffsetMetadata next = offset;
         if (offset.messageOffset() < localStartOffset()) {
@@ -150,6 +152,7 @@ final class LogOffsets {
 
     /** Moves the log's start past records that were deleted. */
     void raiseLogStartOffset(long offset) throws IOException {
+        assert local.holdsLock();
         epochs.truncateFromStart(offset);
         producers.onLogStartOffsetIncremented(offset);
         moveLogStartOffset(offset);
@@ -158,6 +161,7 @@ final class LogOffsets {
 
     /** Moves the start; the high watermark is never below it. */
     void moveLogStartOffset(long offset) {
+        assert local.holdsLock();
         logStartOffset = offset;
         if (highWatermark() < offset) {
             updateHighWatermark(new LogOffsetMetadata(offset));
@@ -168,6 +172,7 @@ final class LogOffsets {
 
     /** Updates the start of the first transaction that is open or not fully replicated. */
     void updateFirstUnstableOffset() {
+        assert local.holdsLock();
         OptionalLong unstable = producers.firstUnstableOffset();
         if (unstable.isEmpty()) {
             firstUnstableOffset.set(null);
@@ -183,6 +188,7 @@ final class LogOffsets {
 
     /** Changes segments. The high watermark or the start of an open transaction may lie in them, and have another position now. */
     void changeLayout(PlatformFiles.Change change) throws IOException {
+        assert local.holdsLock();
         int before = layout;
         layout = before + 1;
         try {
@@ -203,6 +209,7 @@ final class LogOffsets {
 
     /** Makes the results of earlier reads invalid, because their records may be gone. */
     void onTruncated() {
+        assert local.holdsLock();
         int before = layout;
         layout = before + 2;
     }

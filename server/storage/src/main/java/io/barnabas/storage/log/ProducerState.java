@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A log's producers together with their snapshot files and the segments they can be rebuilt from. */
 final class ProducerState {
+    /** Null if these are not the log's own producers, and only their creator uses them. */
+    private final @Nullable LogLock lock;
+
     private final LogContext context;
     private final ProducerStateManager manager;
     private final ProducerSnapshots snapshots;
@@ -38,7 +41,8 @@ final class ProducerState {
      *
      * @param snapshotOffsets the offsets of the snapshots in {@code directory}
      */
-    ProducerState(LogContext context, Path directory, Collection<Long> snapshotOffsets) {
+    ProducerState(@Nullable LogLock lock, LogContext context, Path directory, Collection<Long> snapshotOffsets) {
+        this.lock = lock;
         this.context = context;
         this.manager = new ProducerStateManager(context.topicPartition(), context.producerIdExpirationMs());
         this.snapshots = new ProducerSnapshots(directory, snapshotOffsets);
@@ -52,21 +56,38 @@ final class ProducerState {
         List<Long> snapshots = Stream.of(segments.first().baseOffset(), base)
                 .filter(offset -> Files.exists(directory.resolve(ProducerSnapshots.fileName(offset))))
                 .toList();
-        ProducerState producers = new ProducerState(context, directory, snapshots);
+        ProducerState producers = new ProducerState(null, context, directory, snapshots);
         producers.rebuild(segments, base);
         return producers;
     }
 
+    private boolean mayUse() {
+        return lock == null || lock.isHeldByCurrentThread();
+    }
+
+    /** The number of known producers. It needs no lock, and may then be outdated. */
+    int count() {
+        return manager.producerIdCount();
+    }
+
+    /** Their heap. It needs no lock either. */
+    long heapBytes() {
+        return manager.heapBytes();
+    }
+
     ProducerStateManager manager() {
+        assert mayUse();
         return manager;
     }
 
     ProducerSnapshots snapshots() {
+        assert mayUse();
         return snapshots;
     }
 
     /** The last record of every producer, by producer id. */
     Map<Long, LastRecord> lastRecords() {
+        assert mayUse();
         Map<Long, LastRecord> last = new HashMap<>();
         for (ProducerStateEntry entry : manager.activeProducers()) {
             long offset = entry.lastDataOffset();
@@ -78,6 +99,7 @@ final class ProducerState {
 
     /** Applies a batch that is now in {@code segment}. If it aborts a transaction, that is added to the transaction index. */
     void replay(RecordBatch batch, LogSegment segment) throws IOException {
+        assert mayUse();
         Optional<CompletedTxn> completed = manager.replay(batch);
         if (completed.isPresent()) {
             CompletedTxn txn = completed.get();
@@ -101,6 +123,7 @@ final class ProducerState {
      * @throws io.barnabas.common.record.CorruptRecordException batches that are needed are damaged
      */
     void rebuild(LogSegments segments, long endOffset) throws IOException {
+        assert mayUse();
         snapshots.truncateAndReload(
                 manager,
                 segments.first().baseOffset(),
@@ -130,6 +153,7 @@ final class ProducerState {
             Consumer<RecordBatch> onBatch,
             Runnable onLoss)
             throws IOException {
+        assert mayUse();
         long lastIndexed = segment.txnIndex().keepAscending(segment.baseOffset(), flushedEnd);
         try {
             int truncated = new SegmentScan(segment, onLoss).recover(trusted, batch -> {

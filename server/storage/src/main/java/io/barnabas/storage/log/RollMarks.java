@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * before the next segment.
  *
  * <p>A power failure can cut such a segment after any batch and keep the next one. Without the mark, recovery could not
- * tell this from a gap that compaction has left. Changes need the log's lock.
+ * tell this from a gap that compaction has left.
  */
 final class RollMarks {
     private final NavigableSet<Long> ends = new TreeSet<>();

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the files of segments that a log does not have any more. They are renamed at once and deleted {@code
- * file.delete.delay.ms} later, so that reads under way can finish. The caller holds the log's lock.
+ * file.delete.delay.ms} later, so that reads under way can finish.
  */
 final class SegmentDeleter {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
@@ -34,6 +34,7 @@ final class SegmentDeleter {
 
     /** Deletes the segments and their producer snapshots. */
     void delete(List<LogSegment> gone) throws IOException {
+        assert local.holdsLock();
         for (LogSegment segment : gone) {
             segment.changeFileSuffixes("", LogFileNames.DELETED);
         }
@@ -46,6 +47,7 @@ final class SegmentDeleter {
      * @param withSnapshots the segments among them whose producer snapshots go too
      */
     void deleteMarked(List<LogSegment> gone, List<LogSegment> withSnapshots) throws IOException {
+        assert local.holdsLock();
         List<Path> snapshots = new ArrayList<>();
         for (LogSegment segment : withSnapshots) {
             Path snapshot = producers.snapshots().remove(segment.baseOffset()).orElse(null);
@@ -66,6 +68,7 @@ final class SegmentDeleter {
 
     /** Removes the names of the marked {@code .log} files. Those that are open stay readable until their deletion is due. */
     void unlinkMarked() throws IOException {
+        assert local.holdsLock();
         for (LogSegment segment : marked) {
             PlatformFiles.deleteIfExists(
                     local.directory().resolve(segment.logFile().getFileName()));
@@ -74,6 +77,7 @@ final class SegmentDeleter {
 
     /** Closes the files that are marked until their next use. */
     void closeUntilUse() throws IOException {
+        assert local.holdsLock();
         for (LogSegment segment : marked) {
             segment.closeUntilUse();
         }

@@ -251,12 +251,14 @@ public final class SegmentReplacement implements AutoCloseable {
     }
 
     void closeUntilUse() throws IOException {
+        assert lock.isHeldByCurrentThread();
         if (inProgress != null) {
             inProgress.closeUntilUse();
         }
     }
 
     void updateParentDir(Path directory) {
+        assert lock.isHeldByCurrentThread();
         if (inProgress != null) {
             inProgress.updateParentDir(directory);
         }

@@ -75,7 +75,7 @@ public final class SegmentReplacements {
         truncationListener.run();
     }
 
-    /** Closes the files that are outside of the log until their next use. The caller holds the log's lock. */
+    /** Closes the files that are outside of the log until their next use. */
     void closeUntilUse() throws IOException {
         deleter.closeUntilUse();
         SegmentReplacement running = current;

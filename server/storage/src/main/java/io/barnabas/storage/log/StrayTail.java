@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The stray directory for the records of a log from an offset on. The caller holds the log's lock. */
+/** The stray directory for the records of a log from an offset on. */
 final class StrayTail {
     private final LocalLog local;
     private final Optional<Uuid> topicId;
@@ -54,6 +54,7 @@ final class StrayTail {
 
     /** Creates the directory, with a copy from the one segment that stays in the log. The log does not change. */
     void create() throws IOException {
+        assert local.holdsLock();
         boolean isNew = !Files.exists(directory);
         try {
             Files.createDirectories(directory);
@@ -85,6 +86,7 @@ final class StrayTail {
 
     /** Takes the segments that have left the log, newest first. Each move is flushed, so that a crash leaves no hole in the log. */
     void take(List<LogSegment> segments) throws IOException {
+        assert local.holdsLock();
         for (LogSegment segment : segments) {
             SegmentTail.move(segment, directory);
             PlatformFiles.flushDirectory(directory);

@@ -65,12 +65,13 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
 
     /** Assembles a log from the parts that {@link LogLoader} has loaded. */
     UnifiedLog(
+            LogLock lock,
             LocalLog local,
             LeaderEpochFileCache epochs,
             ProducerState producers,
             long logStartOffset,
             boolean wasTiered) {
-        this.lock = new LogLock(local.logDir().watch());
+        this.lock = lock;
         this.local = local;
         this.epochs = epochs;
         this.producers = producers;
@@ -443,16 +444,16 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
         return local.segments().size();
     }
 
-    // ---------------------------------------------------------------- producers: appends change them under the lock
+    // ---------------------------------------------------------------- producers
 
     @Override
     public int producerCount() {
-        return producers.manager().producerIdCount();
+        return producers.count();
     }
 
     @Override
     public long producerBytes() {
-        return producers.manager().heapBytes();
+        return producers.heapBytes();
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * #throwIfNotAppendable} decide without changing anything. After the append, only {@link #replay} changes the state, on
  * leaders, on followers and in recovery. So a refused batch leaves no trace.
  *
- * <p>Not thread-safe: the log's owner guards it.
+ * <p>Not thread-safe.
  */
 public final class ProducerStateManager {
     /** The heap of a verification or an awaited retry. */

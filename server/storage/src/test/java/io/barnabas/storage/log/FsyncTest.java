@@ -161,7 +161,7 @@ class FsyncTest {
         // Given
         set("segment.bytes", "1000");
         log.flush();
-        log.local.emptyBatches().expectBelow(log.directory(), 6);
+        LogFixture.locked(log, () -> log.local.emptyBatches().expectBelow(log.directory(), 6));
         log.appendAsLeader(fixture.batch(1, 1), 4);
 
         // When

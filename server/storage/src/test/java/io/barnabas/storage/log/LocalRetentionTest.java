@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -94,7 +95,7 @@ class LocalRetentionTest extends FiveSegments {
             if (offset == 2) {
                 switch (change) {
                     case "truncated" -> log.truncateTo(4);
-                    case "closed" -> log.local.markClosed();
+                    case "closed" -> assertDoesNotThrow(() -> LogFixture.locked(log, log.local::markClosed));
                     default -> log.tier().setCopiedEnd(2, log.truncations());
                 }
             }

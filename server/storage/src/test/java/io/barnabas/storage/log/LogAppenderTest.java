@@ -103,11 +103,14 @@ class LogAppenderTest extends FiveSegments {
 
     @ParameterizedTest
     @CsvSource({"2147483652, 5", "2147483653, 2147483653"})
-    void shouldBeginASegmentAtTheLogEndIfItsIndexSpansTheGap(long offset, long baseOffset) {
+    void shouldBeginASegmentAtTheLogEndIfItsIndexSpansTheGap(long offset, long baseOffset) throws IOException {
         log.appendAsFollower(fetched(offset));
 
         assertEquals(baseOffset, baseOffsets().get(5));
-        assertEquals(baseOffset, log.producers.snapshots().latestOffset().orElseThrow());
+        LogFixture.locked(
+                log,
+                () -> assertEquals(
+                        baseOffset, log.producers.snapshots().latestOffset().orElseThrow()));
     }
 
     @Test
@@ -271,7 +274,7 @@ class LogAppenderTest extends FiveSegments {
         log.truncateTo(4);
         LogSegment empty = log.logSegments().get(4);
 
-        log.local.roll(4);
+        LogFixture.locked(log, () -> log.local.roll(4));
 
         assertFalse(empty.isOpen());
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L), filesOf(LogFileNames.LOG));
@@ -303,12 +306,12 @@ class LogAppenderTest extends FiveSegments {
     }
 
     @Test
-    void shouldRaiseTheHighWatermarkWithTheLogStartAndTheLocalStart() {
+    void shouldRaiseTheHighWatermarkWithTheLogStartAndTheLocalStart() throws IOException {
         log.updateHighWatermark(1);
 
-        log.offsets.moveLogStartOffset(2);
+        LogFixture.locked(log, () -> log.offsets.moveLogStartOffset(2));
         assertEquals(2, log.highWatermark());
-        log.offsets.moveLocalStartOffset(3);
+        LogFixture.locked(log, () -> log.offsets.moveLocalStartOffset(3));
         assertEquals(3, log.highWatermark());
     }
 
@@ -341,7 +344,7 @@ class LogAppenderTest extends FiveSegments {
         log.updateHighWatermark(7);
         assertEquals(new LogOffsetMetadata(5, 5, 0), offsets.knownLimit(FetchIsolation.TXN_COMMITTED));
         assertEquals(log.local.logEndOffsetMetadata(), offsets.knownLimit(FetchIsolation.HIGH_WATERMARK));
-        log.offsets.changeLayout(() -> {});
+        LogFixture.locked(log, () -> log.offsets.changeLayout(() -> {}));
         assertEquals(new LogOffsetMetadata(5), offsets.knownLimit(FetchIsolation.TXN_COMMITTED));
         assertEquals(new LogOffsetMetadata(7), offsets.knownLimit(FetchIsolation.HIGH_WATERMARK));
     }

@@ -11,6 +11,7 @@ import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.Volume;
@@ -161,5 +162,15 @@ public final class LogFixture {
 
     List<String> files() throws IOException {
         return LogFileNames.list(directory()).stream().sorted().toList();
+    }
+
+    /** Runs code that uses the inner state of a log, which needs its lock. */
+    static void locked(UnifiedLog log, PlatformFiles.Change change) throws IOException {
+        log.lock.lock();
+        try {
+            change.run();
+        } finally {
+            log.lock.unlock();
+        }
     }
 }

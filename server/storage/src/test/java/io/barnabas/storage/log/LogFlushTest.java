@@ -188,14 +188,17 @@ class LogFlushTest extends FiveSegments {
     }
 
     @Test
-    void shouldFlushInARenamedDirectory() {
+    void shouldFlushInARenamedDirectory() throws IOException {
         log.lifecycle().renameDirOfOpenLog("orders-1");
 
         log.flusher().flushWithProducers();
 
         assertEquals(5, log.recoveryPoint());
-        assertEquals(
-                log.directory(), log.producers.snapshots().file(4).orElseThrow().getParent());
+        LogFixture.locked(
+                log,
+                () -> assertEquals(
+                        log.directory(),
+                        log.producers.snapshots().file(4).orElseThrow().getParent()));
         assertEquals(log.directory(), log.logSegments().get(0).logFile().getParent());
     }
 

@@ -157,7 +157,9 @@ class LogLoaderTest {
         load(4, 0, true);
 
         assertEquals(List.of(3L, 4L), offsetsOf(LogFileNames.SNAPSHOT));
-        assertEquals(Optional.empty(), log.producers.snapshots().file(2));
+        LogFixture.locked(
+                log,
+                () -> assertEquals(Optional.empty(), log.producers.snapshots().file(2)));
     }
 
     @Test

@@ -210,7 +210,7 @@ class LogRetentionTest extends FiveSegments {
         log.deleteOldSegments();
 
         // When
-        log.lifecycle().closeUntilUse();
+        LogFixture.locked(log, () -> log.lifecycle().closeUntilUse());
 
         // Then
         assertFalse(segments.stream().anyMatch(LogSegment::isOpen));

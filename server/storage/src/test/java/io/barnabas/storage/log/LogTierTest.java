@@ -299,7 +299,7 @@ class LogTierTest extends FiveSegments {
         // Given
         deleteLocallyBelow(3);
         List<EpochEntry> all = tier.epochs();
-        log.leaderEpochCache().restore(all.subList(3, 5));
+        LogFixture.locked(log, () -> log.leaderEpochCache().restore(all.subList(3, 5)));
         int before = log.truncations();
         log.truncateTo(4);
 

@@ -67,8 +67,10 @@ class LostEpochsTest extends FiveSegments {
 
     private List<EpochEntry> restore(long logStartOffset, long recoveryPoint, EpochEntry... known) throws IOException {
         LeaderEpochFileCache epochs = log.leaderEpochCache();
-        epochs.restore(List.of(known));
-        LostEpochs.restore(log.local.segments(), logStartOffset, recoveryPoint, epochs, "");
+        LogFixture.locked(log, () -> {
+            epochs.restore(List.of(known));
+            LostEpochs.restore(log.local.segments(), logStartOffset, recoveryPoint, epochs, "");
+        });
         return epochs.epochEntries();
     }
 }

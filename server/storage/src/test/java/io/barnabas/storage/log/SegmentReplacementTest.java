@@ -191,7 +191,7 @@ class SegmentReplacementTest {
             assertTrue(OpenFiles.in(root) >= 3);
 
             // When
-            setup.log.lifecycle().closeUntilUse();
+            LogFixture.locked(setup.log, () -> setup.log.lifecycle().closeUntilUse());
 
             // Then
             assertEquals(0, OpenFiles.in(root));

@@ -90,7 +90,8 @@ class StrayLogTest {
     void shouldReplaceTheCopyOfAnInterruptedAttempt() throws IOException {
         // Given a crash after the copy
         logs.start().append(3, "a");
-        new StrayTail(logs.log().local, logs.log().topicId(), 1).create();
+        LogFixture.locked(
+                logs.log(), () -> new StrayTail(logs.log().local, logs.log().topicId(), 1).create());
         logs.kill().start().log().doubtTail();
 
         // When

@@ -103,12 +103,12 @@ class StrayTailTest extends FiveSegments {
         // Given a segment that cannot be read
         StrayTail tail = new StrayTail(log.local, log.topicId(), 2);
         if (existed) {
-            tail.create();
+            LogFixture.locked(log, tail::create);
         }
         log.logSegments().get(2).closeHandlers();
 
         // When
-        assertThrows(IOException.class, tail::create);
+        assertThrows(IOException.class, () -> LogFixture.locked(log, tail::create));
 
         // Then
         assertEquals(existed, Files.exists(tail.directory()));

@@ -6,7 +6,12 @@ public final class LogDefects {
 
     /** The log forgets all producers, and their open transactions with them. */
     public static void forgetProducers(UnifiedLog log) {
-        log.producers.manager().truncateFullyAndStartAt(log.logEndOffset());
+        log.lock.lock();
+        try {
+            log.producers.manager().truncateFullyAndStartAt(log.logEndOffset());
+        } finally {
+            log.lock.unlock();
+        }
         log.updateHighWatermark(log.highWatermark());
     }
 }

@@ -38,8 +38,9 @@ public final class HeartbeatThread implements Runnable {
         thread.start();
     }
 
-    /** Stops the thread. The caller must hold the lock. After that the thread uses neither membership nor client. */
+    /** Stops the thread. After that the thread uses neither membership nor client. */
     public void close() {
+        assert lock.isHeldByCurrentThread();
         closed.countDown();
     }
 

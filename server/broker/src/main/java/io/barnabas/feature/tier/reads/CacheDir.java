@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 
-/** The share of one log directory in the {@link ChunkCache}, whose lock guards it. */
+/** The share of one log directory in the {@link ChunkCache}. */
 final class CacheDir {
+    /** The cache, whose monitor guards this object and its chunks. */
+    final Object lock;
+
     final LogDir dir;
 
     /** Loads files into the page cache, and closes them. Both may wait for the disk. */
@@ -23,7 +26,8 @@ final class CacheDir {
     private DiskSpace.Room seen = DiskSpace.Room.UNKNOWN;
     private long limitBytes = Long.MAX_VALUE;
 
-    CacheDir(LogDir dir, Executor disk) {
+    CacheDir(Object lock, LogDir dir, Executor disk) {
+        this.lock = lock;
         this.dir = dir;
         this.disk = disk;
     }
@@ -48,6 +52,7 @@ final class CacheDir {
      * the logs grow, and is never the reason why producers are refused.
      */
     long limitBytes(long reservedBytes) {
+        assert Thread.holdsLock(lock);
         DiskSpace.Room room = dir.space().lastRoom();
         // Only with a new measurement. An old one does not count the latest chunks.
         if (!room.equals(seen) && !room.equals(DiskSpace.Room.UNKNOWN)) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a chunk in the {@link ChunkCache}, whose lock guards it. It waits, is downloaded, and then is ready or has failed. */
+/** The state of a chunk in the {@link ChunkCache}. It waits, is downloaded, and then is ready or has failed. */
 final class CachedChunk {
     /** The time in which a reader either hands its records to a connection, or drops them. */
     private static final long HAND_OVER_MS = 1_000;
@@ -74,6 +74,7 @@ final class CachedChunk {
      * </ol>
      */
     boolean isEvictable(ReadPriority priority, long nowMs) {
+        assert Thread.holdsLock(dir.lock);
         long idleMs = nowMs - usedMs;
         if (chunk == null || isLoading || (chunk.records().isBeingSent() && idleMs < SEND_MS)) {
             return false;

@@ -149,7 +149,7 @@ final class ChunkCache {
     }
 
     private CacheDir dir(LogDir logDir) {
-        return dirs.computeIfAbsent(logDir, key -> new CacheDir(key, slowWork.apply("tier-cache-" + key)));
+        return dirs.computeIfAbsent(logDir, key -> new CacheDir(this, key, slowWork.apply("tier-cache-" + key)));
     }
 
     /** Starts or queues a download. Returns null if it does neither. */

@@ -80,8 +80,9 @@ public final class MemoryLease {
         release((int) granted);
     }
 
-    /** Takes the bytes that the lease has waited for, and wakes its connection. Called by {@link RequestMemory} with its lock held. */
+    /** Takes the bytes that the lease has waited for, and wakes its connection. */
     void onGranted() {
+        assert memory.holdsLock();
         held.addAndGet(wantedBytes);
         grantedBytes = wantedBytes;
         wakeUp.run();

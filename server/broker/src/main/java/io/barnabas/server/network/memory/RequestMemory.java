@@ -178,6 +178,10 @@ public final class RequestMemory {
         }
     }
 
+    boolean holdsLock() {
+        return Thread.holdsLock(queue);
+    }
+
     private boolean tryAdd(long bytes) {
         long before = used.get();
         while (before + bytes <= capacity) {

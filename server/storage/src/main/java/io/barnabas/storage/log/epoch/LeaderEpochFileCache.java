@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,21 +19,30 @@ import org.slf4j.LoggerFactory;
  * <p>A change is written to the checkpoint file at once, but only {@link #flush} forces it to the device. The log calls it before
  * it moves its recovery point. After a crash, recovery reads the epochs above that point from the batches.
  *
- * <p>Changes are made by the log's one writer; reads are safe from any thread.
+ * <p>Reads are safe from any thread.
  */
 public final class LeaderEpochFileCache {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.epoch.LeaderEpochFileCache");
 
     private final TopicPartition topicPartition;
     private final LeaderEpochCheckpoint checkpoint;
+    private final @Nullable ReentrantLock logLock;
     private volatile List<EpochEntry> epochs;
     private volatile boolean dirty;
 
     /** Whether the file differs from the entries in memory. */
     private boolean stale;
 
-    /** Reads the checkpoint file. Entries that contradict later ones are dropped. */
+    /** Reads a checkpoint file that belongs to no open log. */
     public LeaderEpochFileCache(TopicPartition topicPartition, LeaderEpochCheckpoint checkpoint) throws IOException {
+        this(topicPartition, checkpoint, null);
+    }
+
+    /** Reads the checkpoint file of the log that has this lock. Entries that contradict later ones are dropped. */
+    public LeaderEpochFileCache(
+            TopicPartition topicPartition, LeaderEpochCheckpoint checkpoint, @Nullable ReentrantLock logLock)
+            throws IOException {
+        this.logLock = logLock;
         this.topicPartition = topicPartition;
         this.checkpoint = checkpoint;
         List<EpochEntry> read = new ArrayList<>();
@@ -49,6 +60,7 @@ public final class LeaderEpochFileCache {
      * @throws IllegalArgumentException if the epoch or the offset is negative
      */
     public synchronized void assign(int epoch, long startOffset) throws IOException {
+        assert mayChange();
         if (epoch < 0 || startOffset < 0) {
             throw new IllegalArgumentException(
                     "Received invalid partition leader epoch entry " + epoch + " at offset " + startOffset);
@@ -129,6 +141,7 @@ public final class LeaderEpochFileCache {
 
     /** Drops the epochs that start at {@code endOffset} or above: the log now ends there. */
     public synchronized void truncateFromEnd(long endOffset) throws IOException {
+        assert mayChange();
         List<EpochEntry> next = new ArrayList<>(epochs);
         if (next.removeIf(entry -> entry.startOffset() >= endOffset)) {
             replace(next);
@@ -137,6 +150,7 @@ public final class LeaderEpochFileCache {
 
     /** Drops the epochs that end at {@code startOffset} or below: the log now starts there. */
     public synchronized void truncateFromStart(long startOffset) throws IOException {
+        assert mayChange();
         List<EpochEntry> next = new ArrayList<>(epochs);
         if (raiseStart(next, startOffset)) {
             replace(next);
@@ -162,6 +176,7 @@ public final class LeaderEpochFileCache {
      * something is appended. A start after a clean stop changes nothing on disk.
      */
     public synchronized void onLoaded(long startOffset, long endOffset) {
+        assert mayChange();
         List<EpochEntry> next = new ArrayList<>(epochs);
         next.removeIf(entry -> entry.startOffset() >= endOffset);
         boolean cut = next.size() < epochs.size();
@@ -171,11 +186,13 @@ public final class LeaderEpochFileCache {
 
     /** Replaces all epochs with these, which must be ascending. */
     public synchronized void restore(List<EpochEntry> entries) throws IOException {
+        assert mayChange();
         replace(entries);
     }
 
     /** Drops all epochs. */
     public synchronized void clearAndFlush() throws IOException {
+        assert mayChange();
         replace(List.of());
         flush();
     }
@@ -204,7 +221,12 @@ public final class LeaderEpochFileCache {
 
     /** Follows a rename of the partition's directory that has already happened. */
     public void updateParent(Path partitionDirectory) {
+        assert mayChange();
         checkpoint.updateParent(partitionDirectory);
+    }
+
+    private boolean mayChange() {
+        return logLock == null || logLock.isHeldByCurrentThread();
     }
 
     private void replace(List<EpochEntry> next) throws IOException {
