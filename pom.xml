@@ -85,6 +85,8 @@
     <gson.version>2.13.2</gson.version>
     <!-- config/components/plugins.xml must have the same version. -->
     <jackson.version>2.23.1</jackson.version>
+    <!-- The last release that runs on JDK 17. -->
+    <errorprone.version>2.42.0</errorprone.version>
     <jose4j.version>0.9.7</jose4j.version>
     <htmx.version>2.0.10</htmx.version>
     <jte.version>3.2.5</jte.version>
@@ -322,6 +324,12 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>1.0.0</version>
+      </dependency>
+      <!-- @GuardedBy, which Error Prone checks. Only the compiler needs it, so it does not ship. -->
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${errorprone.version}</version>
       </dependency>
       <!-- Templates of the web console. -->
       <dependency>
@@ -962,7 +970,7 @@
         <!-- All default checks of Error Prone run, except these. -Werror makes their warnings errors. -->
         <errorprone>
           -Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*
-          <!-- They ask for annotations of Error Prone, which the code does not use. -->
+          <!-- They ask for further annotations of Error Prone. The code uses only @GuardedBy. -->
           -Xep:AnnotateFormatMethod:OFF -Xep:DoNotCallSuggester:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF
           <!-- Matters of style, in which ours differs from Google's. -->
           -Xep:BadImport:OFF -Xep:InlineFormatString:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF
@@ -984,7 +992,7 @@
           <!-- These only cost time: they check the use of annotations and libraries that the code does not have. -->
           -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF
           -Xep:ExpensiveLenientFormatString:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF -Xep:FloggerArgumentToString:OFF
-          -Xep:ForOverride:OFF -Xep:FutureTransformAsync:OFF -Xep:GuardedBy:OFF -Xep:Immutable:OFF -Xep:InlineMeInliner:OFF
+          -Xep:ForOverride:OFF -Xep:FutureTransformAsync:OFF -Xep:Immutable:OFF -Xep:InlineMeInliner:OFF
           -Xep:JUnit3TestNotRun:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF
           -Xep:LenientFormatStringValidation:OFF -Xep:LiteProtoToString:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF
           -Xep:MissingTestCall:OFF -Xep:MockNotUsedInProduction:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:RestrictedApi:OFF
@@ -1025,8 +1033,7 @@
                   <path>
                     <groupId>com.google.errorprone</groupId>
                     <artifactId>error_prone_core</artifactId>
-                    <!-- The last release that runs on JDK 17. -->
-                    <version>2.42.0</version>
+                    <version>${errorprone.version}</version>
                   </path>
                   <path>
                     <groupId>com.uber.nullaway</groupId>

@@ -65,6 +65,11 @@
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The distribution has it. Only servers need it here, to keep clients from forging log lines. -->
     <dependency>
       <groupId>ch.qos.reload4j</groupId>

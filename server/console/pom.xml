@@ -47,6 +47,11 @@
       <artifactId>jte-runtime</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-protocol</artifactId>
       <version>${project.version}</version>

@@ -41,6 +41,11 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Shared fixtures and TimeLimits. -->
     <dependency>
       <groupId>io.barnabas</groupId>

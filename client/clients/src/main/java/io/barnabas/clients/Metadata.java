@@ -1,5 +1,6 @@
 package io.barnabas.clients;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.MetadataRequestData;
@@ -32,17 +33,40 @@ public final class Metadata {
     private final ClientLogger log;
 
     private volatile ClusterMetadata cluster = ClusterMetadata.empty();
+
+    @GuardedBy("this")
     private Set<String> topics = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private Predicate<String> used = topic -> true;
+
+    @GuardedBy("this")
     private boolean allTopics;
+
+    @GuardedBy("this")
     private boolean updateRequested = true;
+
+    @GuardedBy("this")
     private boolean onlyOnRequest;
+
+    @GuardedBy("this")
     private int updates;
+
+    @GuardedBy("this")
     private int failures;
+
+    @GuardedBy("this")
     private long lastAttemptMs = Long.MIN_VALUE;
+
+    @GuardedBy("this")
     private long lastSuccessMs = Long.MIN_VALUE;
+
+    @GuardedBy("this")
     private ApiException fatal;
+
+    @GuardedBy("this")
     private ApiException refusal;
+
     private final CompletableFuture<ApiException> fatalFailure = new CompletableFuture<>();
     private Map<String, Errors> lastTopicErrors = Map.of();
 
@@ -173,7 +197,7 @@ public final class Metadata {
         if (allTopics) {
             request.setTopics(version == 0 ? List.of() : null);
         } else {
-            topics.removeIf(topic -> !used.test(topic));
+            topics.removeIf(used.negate());
             List<MetadataRequestData.MetadataRequestTopic> asked = new ArrayList<>();
             for (String topic : topics) {
                 asked.add(new MetadataRequestData.MetadataRequestTopic().setName(topic));

@@ -1,5 +1,7 @@
 package io.barnabas.common;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+
 /** Limits the lines of one kind in the log, so that a client cannot fill the disk with them. Thread-safe. */
 public final class LogLimit {
     /** The most lines in one window of time. */
@@ -8,8 +10,14 @@ public final class LogLimit {
     public static final long WINDOW_NS = 10_000_000_000L;
 
     private final Time time;
+
+    @GuardedBy("this")
     private long windowStartNs;
+
+    @GuardedBy("this")
     private int lines;
+
+    @GuardedBy("this")
     private long suppressed;
 
     public LogLimit(Time time) {

@@ -1,5 +1,6 @@
 package io.barnabas.schema;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,10 +11,14 @@ public final class BoundedCache<K, V> {
     private static final int INITIAL_CAPACITY = 16;
     private static final float LOAD_FACTOR = 0.75f;
 
+    @GuardedBy("this")
     private final Map<K, V> values = new LinkedHashMap<>(INITIAL_CAPACITY, LOAD_FACTOR, true);
+
     private final int maxSize;
     private final long maxWeight;
     private final ToLongFunction<V> weigher;
+
+    @GuardedBy("this")
     private long weight;
 
     public BoundedCache(int maxSize) {

@@ -1,5 +1,6 @@
 package io.barnabas.sql;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -14,7 +15,8 @@ import org.apache.flink.metrics.reporter.Scheduled;
 
 /** Reports the events that Flink's operators in this process have dropped as late. Flink calls it every 10 seconds. */
 public final class LateEvents implements MetricReporterFactory, MetricReporter, Scheduled {
-    /** Each counter with its value at the last report. Guarded by the class. */
+    /** Each counter with its value at the last report. */
+    @GuardedBy("LateEvents.class")
     private static final IdentityHashMap<Counter, Long> REPORTED = new IdentityHashMap<>();
 
     /** Prints the number since the last call, unless it is zero. */

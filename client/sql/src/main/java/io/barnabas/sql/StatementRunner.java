@@ -1,5 +1,6 @@
 package io.barnabas.sql;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.sql.connector.SkippedRecords;
 import io.barnabas.sql.job.NamedJob;
 import io.barnabas.sql.output.JsonLines;
@@ -47,6 +48,7 @@ final class StatementRunner {
     private final List<JobClient> jobInserts = new CopyOnWriteArrayList<>();
 
     /** The thread that starts a statement, or null. It may wait for the registry. */
+    @GuardedBy("this")
     private Thread starter;
 
     private volatile ResultPrinter printer;

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.broker;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -21,8 +22,10 @@ final class ChangeQueues {
 
     private final Time time;
     /** The waiting changes, by key. A key is present while one of its changes runs. A change returns the future of its end. */
+    @GuardedBy("this")
     private final Map<String, Queue<Supplier<CompletableFuture<?>>>> queues = new HashMap<>();
 
+    @GuardedBy("this")
     private int waiting;
 
     ChangeQueues(Time time) {

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.controller;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.MetadataStore;
@@ -41,7 +42,10 @@ final class TopicsMirror {
     private final MetadataStore store;
     private final Executor thread;
     private final Set<String> unreadable = new TreeSet<>();
+
+    @GuardedBy("this")
     private Set<String> changedPaths = new HashSet<>();
+
     private MetadataImage image = MetadataImage.EMPTY;
     /** The end of the latest refresh. Refreshes run one after the other. After a failure all fail, because its marks are lost. */
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);

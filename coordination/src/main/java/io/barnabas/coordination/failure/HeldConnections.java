@@ -2,6 +2,7 @@ package io.barnabas.coordination.failure;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.DaemonThreads;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.metadata.EndPoint;
@@ -25,7 +26,11 @@ final class HeldConnections {
     private static final Logger LOG = LoggerFactory.getLogger(HeldConnections.class);
 
     private final Executor resolver;
+
+    @GuardedBy("this")
     private @Nullable AsynchronousChannelGroup group;
+
+    @GuardedBy("this")
     private int open;
 
     /**
@@ -78,7 +83,11 @@ final class HeldConnections {
     private final class Connection implements CompletionHandler<Integer, Void> {
         private final Runnable onEnd;
         private final ByteBuffer ignored = ByteBuffer.allocate(64);
+
+        @GuardedBy("this")
         private @Nullable AsynchronousSocketChannel channel;
+
+        @GuardedBy("this")
         private boolean ended;
 
         Connection(Runnable onEnd) {
@@ -108,10 +117,14 @@ final class HeldConnections {
         }
 
         private void read() {
+            AsynchronousSocketChannel made;
+            synchronized (this) {
+                made = channel;
+            }
             try {
-                requireNonNull(channel).setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+                requireNonNull(made).setOption(StandardSocketOptions.SO_KEEPALIVE, true);
                 ignored.clear();
-                channel.read(ignored, null, this);
+                made.read(ignored, null, this);
             } catch (IOException | RuntimeException e) {
                 LOG.debug("The connection is of no use", e);
                 end();

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
@@ -47,19 +48,31 @@ public final class ChangeFollower {
     private final State state;
     private final CompletableFuture<Void> firstUpdate = new CompletableFuture<>();
 
+    @GuardedBy("this")
     private CompletableFuture<Void> lastTask = CompletableFuture.completedFuture(null);
+
+    @GuardedBy("this")
     private boolean started;
+
+    @GuardedBy("this")
     private boolean connected = true;
     /** Whether a read has failed since the last complete load. */
+    @GuardedBy("this")
     private boolean failed;
 
+    @GuardedBy("this")
     private boolean retryScheduled;
+
+    @GuardedBy("this")
     private int retries;
     /** The load of the next update. */
+    @GuardedBy("this")
     private @Nullable Task nextLoad;
     /** The monotonic time since which an update waits in the queue. At most one waits. */
+    @GuardedBy("this")
     private @Nullable Long queuedNs;
     /** The monotonic time since which the copy may lack a change. */
+    @GuardedBy("this")
     private @Nullable Long outdatedNs;
 
     public ChangeFollower(

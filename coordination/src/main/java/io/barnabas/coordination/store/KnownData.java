@@ -1,5 +1,6 @@
 package io.barnabas.coordination.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Stat;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
@@ -30,8 +31,13 @@ public final class KnownData {
 
     private record Seen(String path, Node node) {}
 
+    @GuardedBy("this")
     private @Nullable Seen anchor;
+
+    @GuardedBy("this")
     private String newestPath = "/";
+
+    @GuardedBy("this")
     private long newestZxid;
 
     /** Sets the znode that identifies the data. See {@link MetadataStore#anchor}. */

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.ProducerIdAllocator;
@@ -28,9 +29,17 @@ public final class StoreProducerIdAllocator implements ProducerIdAllocator {
     private final List<Write> fence;
 
     private final Runnable onAllocated;
+
+    @GuardedBy("this")
     private final Queue<CompletableFuture<Long>> waiting = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private @Nullable ProducerIdBlock block;
+
+    @GuardedBy("this")
     private long next;
+
+    @GuardedBy("this")
     private boolean allocating;
 
     public StoreProducerIdAllocator(MetadataStore store, int brokerId, List<Write> fence) {

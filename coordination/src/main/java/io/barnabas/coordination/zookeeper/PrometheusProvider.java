@@ -1,5 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.coordination.zookeeper.MetricsEndpoint.Metric;
 import io.barnabas.coordination.zookeeper.MetricsEndpoint.Sample;
@@ -28,7 +29,10 @@ public final class PrometheusProvider implements MetricsProvider {
     private final RecordedMetrics metrics = new RecordedMetrics();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "zookeeper-metrics"));
+
+    @GuardedBy("this")
     private CompletableFuture<List<Metric>> reading = CompletableFuture.completedFuture(List.of());
+
     private Properties settings = new Properties();
     private @Nullable MetricsEndpoint endpoint;
 

@@ -2,6 +2,7 @@ package io.barnabas.coordination.zookeeper;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
@@ -118,10 +119,13 @@ final class ResumingZooKeeperFactory implements ZookeeperFactory {
     private volatile Resumption session;
     private volatile @Nullable ZooKeeper client;
     /** Counts the clients. */
+    @GuardedBy("this")
     private int generation;
     /** The monotonic time at which the client began to resume the session. */
+    @GuardedBy("this")
     private @Nullable Long resumingSinceNs;
 
+    @GuardedBy("this")
     private boolean closed;
 
     /**

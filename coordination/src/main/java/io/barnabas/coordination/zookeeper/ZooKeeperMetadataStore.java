@@ -2,6 +2,7 @@ package io.barnabas.coordination.zookeeper;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.protocol.ApiException;
@@ -69,6 +70,7 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
     /** Whether znodes were found that are too large to be read together. */
     private volatile boolean largeNodes;
     /** The last change of a persistent watch. A repeated request must not overtake the next one. */
+    @GuardedBy("this")
     private CompletableFuture<?> treeWatches = CompletableFuture.completedFuture(null);
 
     ZooKeeperMetadataStore(ZooKeeperSession session, String chroot) {

@@ -1,5 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.store.KnownData;
@@ -116,33 +117,47 @@ final class ZooKeeperSession implements AutoCloseable {
     private final SessionMetrics metrics;
     private final List<SessionStateListener> listeners = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> firstConnected = new CompletableFuture<>();
+
+    @GuardedBy("this")
     private final List<Request<?>> waiting = new ArrayList<>();
     /** Watches of clients that gave up. They fire when the session is resumed, because changes were missed. */
+    @GuardedBy("this")
     private final List<Runnable> orphanedWatches = new ArrayList<>();
 
     /** The new requests that were queued since the last connection began. */
+    @GuardedBy("this")
     private int newWaiting;
 
     /** Whether operations are started. It ends before Curator learns of a lost connection. */
+    @GuardedBy("this")
     private boolean sending;
     /** The state that the listeners know. */
     private volatile boolean connected;
     /** Counts connections, so that a failure of an earlier connection can be recognised. */
+    @GuardedBy("this")
     private int connections;
 
     /** Counts the ends of connections, including those that were never used. */
+    @GuardedBy("this")
     private int disconnects;
     /** Whether the listeners know that the last session has ended. */
+    @GuardedBy("this")
     private boolean lossLogged;
 
     private volatile LongFunction<Optional<String>> probe = zxid -> Optional.empty();
+
+    @GuardedBy("this")
     private boolean probing;
+
+    @GuardedBy("this")
     private long explainedNs;
     /** The last known reason why there is no connection. */
     private volatile String problem = NO_CONNECTION;
 
+    @GuardedBy("this")
     private boolean closed;
     /** The monotonic time since which all logins have failed. */
+    @GuardedBy("this")
     private @Nullable Long refusedSinceNs;
 
     /**
@@ -441,7 +456,8 @@ final class ZooKeeperSession implements AutoCloseable {
         }
     }
 
-    /** Probes the servers from time to time until there is a connection. The caller holds the lock. */
+    /** Probes the servers from time to time until there is a connection. */
+    @GuardedBy("this")
     private void probeLater(Optional<String> last) {
         probing = true;
         CompletableFuture.delayedExecutor(PROBE_BACKOFF_MS, TimeUnit.MILLISECONDS, task -> {

@@ -1,5 +1,6 @@
 package io.barnabas.tools.load;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.Locale;
@@ -18,13 +19,28 @@ final class LatencyStats {
     private final PrintStream out;
     private final long windowMs;
     private final long startMs;
+
+    @GuardedBy("this")
     private final int[] samples;
+
     private final long sampling;
+
+    @GuardedBy("this")
     private int sampled;
+
+    @GuardedBy("this")
     private final Sums total = new Sums();
+
+    @GuardedBy("this")
     private Sums window = new Sums();
+
+    @GuardedBy("this")
     private long seen;
+
+    @GuardedBy("this")
     private long failed;
+
+    @GuardedBy("this")
     private long windowStartMs;
 
     /** Counts of one span of time. */
@@ -86,6 +102,7 @@ final class LatencyStats {
         failed++;
     }
 
+    @GuardedBy("this")
     private void printWindow(long nowMs) {
         long elapsedMs = nowMs - windowStartMs;
         out.printf(
@@ -129,6 +146,7 @@ final class LatencyStats {
                 .add("producer-metrics:request-latency-max", total.maxLatencyMs);
     }
 
+    @GuardedBy("this")
     private int percentile(double share) {
         return samples[(int) (share * sampled)];
     }

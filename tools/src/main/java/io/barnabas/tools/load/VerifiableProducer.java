@@ -1,5 +1,6 @@
 package io.barnabas.tools.load;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
@@ -83,8 +84,12 @@ public final class VerifiableProducer extends Tool {
             description = "The timestamp at the start, in ms since 1970. It advances with the clock. Default: now.")
     long createTime = -1;
 
+    @GuardedBy("this")
     private long sent;
+
+    @GuardedBy("this")
     private long acked;
+
     private volatile BootstrapException unreachable;
 
     VerifiableProducer(PrintStream out, PrintStream err) {

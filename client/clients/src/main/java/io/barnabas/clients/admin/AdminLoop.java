@@ -1,5 +1,6 @@
 package io.barnabas.clients.admin;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.ClientRequest;
 import io.barnabas.clients.ClientResponse;
@@ -25,9 +26,15 @@ final class AdminLoop implements Runnable {
     private final Backoff retryBackoff;
     private final int requestTimeoutMs;
     private final ClientLogger log;
+
+    @GuardedBy("arrived")
     private final Deque<AdminCall> arrived = new ArrayDeque<>();
+
     private final List<AdminCall> pending = new ArrayList<>();
+
+    @GuardedBy("arrived")
     private boolean closing;
+
     private ApiException loggedRefusal;
 
     AdminLoop(NetworkClient client, Metadata metadata, Backoff retryBackoff, int requestTimeoutMs, ClientLogger log) {

@@ -1,5 +1,6 @@
 package io.barnabas.clients.producer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import java.util.ArrayDeque;
@@ -20,9 +21,17 @@ final class BufferMemory {
 
     private final long total;
     private final int usualBytes;
+
+    @GuardedBy("this")
     private final Deque<byte[]> free = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private final Deque<Object> waiting = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private long available;
+
+    @GuardedBy("this")
     private boolean closed;
 
     /**
@@ -61,6 +70,7 @@ final class BufferMemory {
         return new Lease(new byte[bytes], bytes);
     }
 
+    @GuardedBy("this")
     private void await(int bytes, long maxBlockMs) throws InterruptedException {
         long deadline = System.nanoTime() + maxBlockMs * 1_000_000;
         Object ticket = new Object();
@@ -85,6 +95,7 @@ final class BufferMemory {
         }
     }
 
+    @GuardedBy("this")
     private void throwIfClosed() {
         if (closed) {
             throw new IllegalStateException("Producer closed while allocating memory");
@@ -108,6 +119,7 @@ final class BufferMemory {
     }
 
     /** Drops pooled buffers until they fit into the unused memory, because they are not counted as used. */
+    @GuardedBy("this")
     private void trim() {
         while (freeBytes() > available) {
             free.pollLast();

@@ -1,5 +1,6 @@
 package io.barnabas.clients.producer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.clients.ClusterMetadata;
 import io.barnabas.clients.producer.transaction.ProducerIdentity;
 import io.barnabas.clients.producer.transaction.TransactionManager;
@@ -126,6 +127,7 @@ final class RecordAccumulator {
     }
 
     /** Counts an appended record for the sticky partitioner. Returns whether its batch is full now. */
+    @GuardedBy("queue")
     private static boolean count(PartitionQueue queue, PendingRecord record, ClusterMetadata cluster) {
         TopicQueues topic = queue.topic();
         boolean full = queue.last().isFull(topic.ratio().estimate());
@@ -155,6 +157,7 @@ final class RecordAccumulator {
                                 new CompressionRatio(compression != Compression.NONE)));
     }
 
+    @GuardedBy("queue")
     private static SendFuture tryAppend(PartitionQueue queue, PendingRecord record) {
         ProducerBatch last = queue.last();
         if (last == null) {
@@ -167,10 +170,12 @@ final class RecordAccumulator {
         return future;
     }
 
+    @GuardedBy("queue")
     private static boolean moveOn(PartitionQueue queue, ClusterMetadata cluster) {
         return queue.topic().sticky().maybeMoveOn(queue.last() != null, cluster);
     }
 
+    @GuardedBy("queue")
     private SendFuture begin(PartitionQueue queue, PendingRecord record, BufferMemory.Lease lease) {
         long nowMs = clockMs.getAsLong();
         queue.topic().onUsed(nowMs);
@@ -266,6 +271,7 @@ final class RecordAccumulator {
         return drained;
     }
 
+    @GuardedBy("queue")
     private boolean mayDrain(PartitionQueue queue) {
         return queue.mayDrain() && (transactions == null || transactions.isSendAllowed(queue.partition()));
     }

@@ -11,6 +11,7 @@ import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Header;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("GuardedBy") // only the test's thread knows the queue
 class SequenceNumbersTest {
     private static final ProducerIdentity FIRST = new ProducerIdentity(7, (short) 0);
     private static final ProducerIdentity SECOND = new ProducerIdentity(7, (short) 1);

@@ -1,5 +1,6 @@
 package io.barnabas.common.metrics;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
@@ -27,7 +28,10 @@ public final class Histogram implements Metric {
     /** Number of values in sets that are dropped. */
     private volatile long dropped;
 
+    @GuardedBy("this")
     private double droppedTotal;
+
+    @GuardedBy("this")
     private int ticks;
 
     /**

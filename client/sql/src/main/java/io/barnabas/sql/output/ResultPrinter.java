@@ -1,5 +1,6 @@
 package io.barnabas.sql.output;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import org.apache.flink.types.Row;
 import org.apache.flink.types.RowKind;
 
@@ -8,7 +9,10 @@ import org.apache.flink.types.RowKind;
  * addition of the new one. Thread-safe.
  */
 public abstract class ResultPrinter {
+    @GuardedBy("this")
     private Row replaced;
+
+    @GuardedBy("this")
     private boolean finished;
 
     public final synchronized void add(Row row) {
@@ -29,6 +33,7 @@ public abstract class ResultPrinter {
     }
 
     /** Deletes a retracted row that no new row has replaced. A filter can let the old row pass and not the new one. */
+    @GuardedBy("this")
     private void removeReplaced() {
         if (replaced != null) {
             delete(replaced);

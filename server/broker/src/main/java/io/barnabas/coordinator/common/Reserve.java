@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.common;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -11,7 +12,10 @@ public final class Reserve {
     private static final long USER_BYTES = 200;
 
     private final long capacityBytes;
+
+    @GuardedBy("this")
     private final Map<Object, Long> takenByUser = new HashMap<>();
+
     private volatile long takenBytes;
 
     public Reserve(long capacityBytes) {

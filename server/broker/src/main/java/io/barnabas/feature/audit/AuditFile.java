@@ -1,5 +1,6 @@
 package io.barnabas.feature.audit;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.DescribeAuditLogResponseData.DescribedAuditFile;
 import io.barnabas.common.metrics.Meter;
@@ -31,12 +32,23 @@ final class AuditFile {
     private final Time time;
     private final Meter lost;
 
-    // Guarded by this. A line stays in the queue until it is written.
+    /** A line stays here until it is written. */
+    @GuardedBy("this")
     private final Deque<byte[]> queue = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private int queuedBytes;
+
+    @GuardedBy("this")
     private long progressNs;
+
+    @GuardedBy("this")
     private final Deque<byte[]> latest = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private int latestBytes;
+
+    @GuardedBy("this")
     private @Nullable String failure;
 
     /** The lost lines that the file mentions. Only {@link #write} uses it. */

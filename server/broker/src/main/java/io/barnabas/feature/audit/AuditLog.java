@@ -1,5 +1,6 @@
 package io.barnabas.feature.audit;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.DescribeAuditLogResponseData;
@@ -59,9 +60,13 @@ final class AuditLog {
     private final AtomicBoolean isWriteScheduled = new AtomicBoolean();
     private final long quotaBytes;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private final Map<String, Long> usedBytes = new HashMap<>();
+
+    @GuardedBy("this")
     private final Summaries summaries;
+
+    @GuardedBy("this")
     private long quotaPeriodStartNs;
 
     private AuditLog(Settings settings, FileChannel lock, ScheduledExecutorService writer, Time time, Metrics metrics)

@@ -1,5 +1,6 @@
 package io.barnabas.feature.audit;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +40,11 @@ final class Repeats {
     }
 
     private final Sink sink;
+
+    @GuardedBy("this")
     private final Map<String, Repeat> byScope = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private long bytes;
 
     Repeats(Sink sink) {
@@ -94,6 +99,7 @@ final class Repeats {
         }
     }
 
+    @GuardedBy("this")
     private boolean reserve(long more) {
         boolean fits = bytes + more <= MAX_BYTES;
         bytes += fits ? more : 0;

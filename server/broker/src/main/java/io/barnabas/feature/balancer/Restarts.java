@@ -1,5 +1,6 @@
 package io.barnabas.feature.balancer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.metadata.MetadataImage;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +17,11 @@ final class Restarts {
     private final long graceMs;
     private final LongSupplier nowMs;
     private final long startMs;
+
+    @GuardedBy("this")
     private final Map<Integer, Long> changedMs = new HashMap<>();
+
+    @GuardedBy("this")
     private Set<Integer> live = Set.of();
 
     Restarts(int brokerId, long graceMs, LongSupplier nowMs) {
@@ -40,14 +45,18 @@ final class Restarts {
             image.forEachTopic(topic -> topic.partitions().forEach(partition -> {
                 for (Integer replica : partition.replicas()) {
                     if (come.remove(replica)) {
-                        changedMs.put(replica, nowMs.getAsLong());
+                        onChanged(replica);
                     }
                 }
             }));
         }
-        live.stream().filter(id -> !now.contains(id)).forEach(id -> changedMs.put(id, nowMs.getAsLong()));
+        live.stream().filter(id -> !now.contains(id)).forEach(this::onChanged);
         live = Set.copyOf(now);
         return true;
+    }
+
+    private synchronized void onChanged(int id) {
+        changedMs.put(id, nowMs.getAsLong());
     }
 
     /** The milliseconds for which a broker is still left alone, or 0. */

@@ -1,5 +1,6 @@
 package io.barnabas.feature.clients;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.DescribeClientsResponseData;
 import io.barnabas.common.message.DescribeClientsResponseData.DescribedClient;
@@ -69,9 +70,13 @@ final class ClientTracker implements RequestObserver {
 
     /** The tables of one thread. The clock is read under the lock, so that the time of a table never goes back. */
     private final class Stripe {
+        @GuardedBy("this")
         private final ClientKey key = new ClientKey();
+
+        @GuardedBy("this")
         private final ClientTable all;
         /** A separate table, so that a client that runs once a day is not displaced by those that are up to date. */
+        @GuardedBy("this")
         private final ClientTable outdated;
 
         Stripe(int stripeCount) {

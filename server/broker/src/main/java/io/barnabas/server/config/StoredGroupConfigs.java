@@ -1,5 +1,6 @@
 package io.barnabas.server.config;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.LogText;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
@@ -25,9 +26,11 @@ public final class StoredGroupConfigs implements ConfigChangeListener {
     private final Map<String, GroupConfig> groups = new ConcurrentHashMap<>();
 
     /** The latest read of all settings. Reads follow one another, so that none overwrites the result of a later one. */
+    @GuardedBy("this")
     private CompletableFuture<Void> lastRead = CompletableFuture.completedFuture(null);
 
     /** The changes during the running read, which may be newer than its result. Null between reads. */
+    @GuardedBy("this")
     private Map<ConfigEntity, Map<String, String>> changed;
 
     public StoredGroupConfigs(KafkaConfig config, ConfigStore store) {

@@ -1,5 +1,6 @@
 package io.barnabas.server.fetch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.server.replica.reads.FetchPartition;
@@ -29,13 +30,21 @@ public final class FetchSession {
     private final boolean privileged;
     private final boolean usesTopicIds;
     private final long creationMs;
+
+    @GuardedBy("this")
     private final Map<Key, FetchPartition> partitions = new HashMap<>();
+
     private final FetchSubscription subscription;
+
+    @GuardedBy("this")
     private long lastUsedMs;
+
+    @GuardedBy("this")
     private int epoch = nextEpoch(INITIAL_EPOCH);
     /** The size of the map, for readers without the lock. */
     private volatile int size;
 
+    @GuardedBy("this")
     private long bytes;
 
     FetchSession(int id, boolean privileged, boolean usesTopicIds, long nowMs, FetchSubscription subscription) {
@@ -114,6 +123,7 @@ public final class FetchSession {
         subscription.activate(partition);
     }
 
+    @GuardedBy("this")
     private void add(FetchPartition partition) {
         partitions.put(keyOf(partition.topic(), partition.topicId(), partition.partition()), partition);
         bytes += bytesOf(partition);

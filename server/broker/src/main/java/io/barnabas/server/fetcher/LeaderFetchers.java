@@ -1,5 +1,6 @@
 package io.barnabas.server.fetcher;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Gauge;
@@ -70,12 +71,20 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
 
     private final FetcherConfig config;
     private final Ports ports;
+
+    @GuardedBy("this")
     private final Map<Integer, Leader> leaders = new TreeMap<>();
+
+    @GuardedBy("this")
     private final Map<TopicPartition, Role> roles = new LinkedHashMap<>();
     /** The log directories that have had fetchers of their own. Their position decides the numbers of those. */
+    @GuardedBy("this")
     private final List<Executor> blockingDisks = new ArrayList<>();
 
+    @GuardedBy("this")
     private int numFetchers;
+
+    @GuardedBy("this")
     private boolean closed;
 
     public LeaderFetchers(FetcherConfig config, Ports ports) {
@@ -226,6 +235,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     }
 
     /** Restarts all fetchers of a leader. */
+    @GuardedBy("this")
     private void restart(Leader leader) {
         for (Map.Entry<TopicPartition, Role> entry : roles.entrySet()) {
             Role role = entry.getValue();
@@ -241,6 +251,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private Role start(Role role) {
         Leader leader = leaders.get(role.leaderId());
         ReplicaFetcher fetcher = fetcherOf(leader, role.owned());
@@ -269,6 +280,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
      * Returns the partition's fetcher, which is selected like in Apache's brokers. Returns null while the leader's
      * address is unknown.
      */
+    @GuardedBy("this")
     private ReplicaFetcher fetcherOf(Leader leader, OwnedPartition owned) {
         Executor diskThreads = ReplicaFetcher.diskThreadsOf(owned);
         if (diskThreads != null && !blockingDisks.contains(diskThreads)) {
@@ -301,6 +313,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
         return leader.fetchers.get(index);
     }
 
+    @GuardedBy("this")
     private void leave(Role role) {
         if (role.fetched() != null) {
             role.fetched().fetcher().remove(role.fetched());

@@ -1,5 +1,6 @@
 package io.barnabas.server.levels;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -63,6 +64,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
     /** The reason why each feature cannot be on, by its name, as the last check has found it. */
     private volatile Map<String, String> obstacles = Map.of();
     /** The obstacles of enabled features that the log has named. */
+    @GuardedBy("this")
     private Map<String, String> warned = Map.of();
 
     public ClusterFeatures(

@@ -1,5 +1,6 @@
 package io.barnabas.server.link;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.protocol.ApiKeys;
@@ -101,8 +102,11 @@ public final class BatchingSender<K, T> {
     /** The queue of one link. */
     private final class Destination {
         private final Peer peer;
+
+        @GuardedBy("this")
         private final Map<K, Queue<T>> lanes = new LinkedHashMap<>();
         /** Whether {@link #drain} will run without a further item: it is scheduled, or follows a response. */
+        @GuardedBy("this")
         private boolean active;
 
         // Only the link's loop uses these three.

@@ -1,5 +1,6 @@
 package io.barnabas.server.link;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Futures;
@@ -38,7 +39,11 @@ public final class BrokerClient implements AutoCloseable {
     private final IntFunction<EndPoint> endPoints;
     private final String clientId;
     private final int timeoutMs;
+
+    @GuardedBy("this")
     private final Map<Integer, Peer> peers = new TreeMap<>();
+
+    @GuardedBy("this")
     private boolean closed;
 
     /**

@@ -2,6 +2,7 @@ package io.barnabas.server.network;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import io.barnabas.server.plugin.PluginException;
 import io.barnabas.server.plugin.PluginPool;
@@ -47,10 +48,12 @@ final class PluginRequest implements Executor {
     /** The pool of the latest step. */
     private volatile @Nullable PluginPool pool;
 
-    /** The tasks that wait for the end of the current step; null between steps. Guarded by this. */
+    /** The tasks that wait for the end of the current step; null between steps. */
+    @GuardedBy("this")
     private @Nullable List<Runnable> deferred;
 
-    /** Whether a plugin's failure has aborted the request. Guarded by this. */
+    /** Whether a plugin's failure has aborted the request. */
+    @GuardedBy("this")
     private boolean aborted;
 
     PluginRequest(Executor eventLoop, Owner owner) {

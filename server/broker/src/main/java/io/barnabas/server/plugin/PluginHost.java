@@ -1,5 +1,6 @@
 package io.barnabas.server.plugin;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
 import io.barnabas.common.ThreadRules;
@@ -45,8 +46,10 @@ public final class PluginHost implements AutoCloseable {
     private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
     private volatile KafkaConfig config;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private ScheduledExecutorService timer;
+
+    @GuardedBy("this")
     private CompletableFuture<?> lastChange;
 
     public PluginHost(int brokerId, String clusterId, KafkaConfig config, Metrics metrics, Time time) {

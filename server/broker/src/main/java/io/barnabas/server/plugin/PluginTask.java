@@ -1,5 +1,6 @@
 package io.barnabas.server.plugin;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import java.util.concurrent.TimeUnit;
 
@@ -23,12 +24,23 @@ public abstract class PluginTask {
 
     private volatile PluginException failure;
 
-    // Guarded by this. The thread is interrupted only inside a plugin, because an interrupt closes the files of logs.
+    // The thread is interrupted only inside a plugin, because an interrupt closes the files of logs.
+    @GuardedBy("this")
     private Callee inside;
+
+    @GuardedBy("this")
     private Thread thread;
+
+    @GuardedBy("this")
     private long callStartNs;
+
+    @GuardedBy("this")
     private Callee slowest;
+
+    @GuardedBy("this")
     private long slowestNs = -1;
+
+    @GuardedBy("this")
     private long pluginNs;
 
     /** Does the work, unless the task has failed before. */

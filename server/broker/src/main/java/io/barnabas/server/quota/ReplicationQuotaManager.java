@@ -1,5 +1,6 @@
 package io.barnabas.server.quota;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +16,10 @@ public final class ReplicationQuotaManager {
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     private final LongSupplier clockMs;
+
+    @GuardedBy("rate")
     private final SlidingRate rate;
+
     private final Map<String, Set<Integer>> throttled = new ConcurrentHashMap<>();
     private volatile long bytesPerSecond = UNLIMITED;
 

@@ -1,5 +1,6 @@
 package io.barnabas.server.quota;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.metadata.ConfigEntity;
@@ -15,6 +16,7 @@ public final class StoredClientQuotas implements ConfigChangeListener {
     private final ClientQuotas quotas;
     private final Executor executor;
     /** The latest read of all quotas. Reads follow one another, so that none overwrites the result of a later one. */
+    @GuardedBy("this")
     private CompletableFuture<Void> lastRead = CompletableFuture.completedFuture(null);
 
     /** The entities that have or had limits. Used on the executor alone. */

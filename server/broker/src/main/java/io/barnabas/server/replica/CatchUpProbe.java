@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.MetadataImage;
@@ -52,12 +53,16 @@ public final class CatchUpProbe {
     private final BooleanSupplier hasStoredTopics;
     private final Time time;
     /** When the probe first found metadata without topics; null before. */
+    @GuardedBy("this")
     private @Nullable Long noTopicsSinceNs;
 
+    @GuardedBy("this")
     private long nextScanNs;
     /** What the last scan has found. */
+    @GuardedBy("this")
     private String reasons = "";
 
+    @GuardedBy("this")
     private boolean hasCaughtUp;
 
     /**
@@ -104,6 +109,7 @@ public final class CatchUpProbe {
     }
 
     /** A new controller sends the live brokers first, and the topics later. Until then this broker seems to have no replicas. */
+    @GuardedBy("this")
     private boolean awaitsTopics(MetadataImage image) {
         if (image.topicCount() > 0 || !hasStoredTopics.getAsBoolean()) {
             return false;

@@ -1,5 +1,6 @@
 package io.barnabas.server.replica;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -101,6 +102,8 @@ public final class ReplicaManager {
     private final long lagTimeMaxMs;
     private final Map<String, PartitionListener> partitionListeners = new ConcurrentHashMap<>();
     private final List<Consumer<String>> topicDeletionListeners = new CopyOnWriteArrayList<>();
+
+    @GuardedBy("this")
     private int controllerEpoch = -1;
     /** The epoch of the last registration that has ended while this broker ran. */
     private volatile long endedEpoch = NO_BROKER_EPOCH;
@@ -588,6 +591,7 @@ public final class ReplicaManager {
     }
 
     /** Refuses requests of old controllers, and requests for an old registration of this broker. */
+    @GuardedBy("this")
     private Errors admit(int requestControllerEpoch, long requestBrokerEpoch) {
         if (requestControllerEpoch < controllerEpoch) {
             LOG.warn(

@@ -1,5 +1,6 @@
 package io.barnabas.server.request;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -25,12 +26,19 @@ public final class RequestUsage implements RequestQuota {
     private final boolean isFromBroker;
     private final long beginNs;
     /** The time at which the handler returned; 0 until then. */
+    @GuardedBy("this")
     private long handledNs;
     /** The time that parts of the broker other than the handler have worked for the request. */
+    @GuardedBy("this")
     private long workedNs;
 
+    @GuardedBy("this")
     private int delayMs;
+
+    @GuardedBy("this")
     private int mutationDelayMs;
+
+    @GuardedBy("this")
     private long mutationNs;
 
     /** Begins to count. It calls the authorizer, so call it where the handler runs. */

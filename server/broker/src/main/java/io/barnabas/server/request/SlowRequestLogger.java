@@ -1,5 +1,6 @@
 package io.barnabas.server.request;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
 import io.barnabas.common.protocol.ApiKeys;
@@ -26,6 +27,8 @@ public final class SlowRequestLogger implements RequestObserver {
     private final long limitNs;
     private final Time time;
     private final LogLimit lines;
+
+    @GuardedBy("latest")
     private final Deque<SlowRequest> latest = new ArrayDeque<>();
 
     /** @param limitMs the longest time that is not slow, milliseconds */

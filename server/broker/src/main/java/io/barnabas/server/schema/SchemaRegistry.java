@@ -1,5 +1,6 @@
 package io.barnabas.server.schema;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import io.barnabas.common.GuardedScheduler;
 import io.barnabas.server.config.KafkaConfig;
@@ -46,8 +47,11 @@ public final class SchemaRegistry implements SchemaIds {
     private final Times times;
     private final ScheduledThreadPoolExecutor threads;
     private final Set<SchemaId> known = ConcurrentHashMap.newKeySet();
+
+    @GuardedBy("this")
     private final Map<SchemaId, Lookup> lookups = new HashMap<>();
     /** Whether the last lookup has failed. Then only one request at a time is sent, to check whether the registry is back. */
+    @GuardedBy("this")
     private boolean failing;
 
     /** A lookup on its way to the registry. */
@@ -105,6 +109,7 @@ public final class SchemaRegistry implements SchemaIds {
         return new CompletableFuture<Result>().completeOnTimeout(Result.NONE, times.limit(), TimeUnit.MILLISECONDS);
     }
 
+    @GuardedBy("this")
     private CompletableFuture<Result> send(SchemaId id, CompletableFuture<Result> result) {
         lookups.put(id, new Lookup(result));
         threads.execute(() -> lookUp(id, true));

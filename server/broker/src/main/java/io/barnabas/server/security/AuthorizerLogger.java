@@ -1,5 +1,6 @@
 package io.barnabas.server.security;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.ClientText;
 import io.barnabas.common.LogText;
 import io.barnabas.common.acl.AccessControlEntry;
@@ -64,7 +65,10 @@ public final class AuthorizerLogger {
 
     /** Denials that were not logged. */
     private static final class Repetition {
+        @GuardedBy("this")
         private Access last;
+
+        @GuardedBy("this")
         private int count;
 
         synchronized void add(Access access) {

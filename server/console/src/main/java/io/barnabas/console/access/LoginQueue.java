@@ -1,5 +1,6 @@
 package io.barnabas.console.access;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -31,13 +32,17 @@ final class LoginQueue<T> {
     }
 
     /** The clients with a queue of their own. The one with the oldest login is in front. */
+    @GuardedBy("this")
     private final Set<Client> known = new LinkedHashSet<>();
     /** The queue whose turn it is is in front. None is empty. */
+    @GuardedBy("this")
     private final Map<Client, Deque<T>> queues = new LinkedHashMap<>();
 
+    @GuardedBy("this")
     private int size;
 
     /** Adds a login. If too many wait, it removes and returns the last one of the longest queue. Otherwise it returns null. */
+    @SuppressWarnings("GuardedBy") // the comparator runs inside this call
     synchronized T add(Client client, T login) {
         queues.computeIfAbsent(queueOf(client), key -> new ArrayDeque<>()).add(login);
         if (++size <= MAX_WAITING) {
@@ -53,6 +58,7 @@ final class LoginQueue<T> {
                 : queues.get(longest).removeLast();
     }
 
+    @GuardedBy("this")
     private Client queueOf(Client client) {
         if (known.contains(client)) {
             return client;
@@ -80,6 +86,7 @@ final class LoginQueue<T> {
         remember(client.onAnyPort());
     }
 
+    @GuardedBy("this")
     private void remember(Client client) {
         known.remove(client);
         known.add(client);

@@ -1,5 +1,6 @@
 package io.barnabas.console.action;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -17,6 +18,8 @@ final class PendingPlans {
     static final int MAX_PLANS = 20;
 
     private final Time time;
+
+    @GuardedBy("this")
     private final Map<String, Pending> byToken = new LinkedHashMap<>();
 
     private record Pending(ActionPlan plan, KafkaPrincipal principal, long sinceMs) {}
@@ -47,6 +50,7 @@ final class PendingPlans {
         return pending.plan();
     }
 
+    @GuardedBy("this")
     private void removeOld() {
         long oldestMs = time.milliseconds() - MAX_AGE_MS;
         byToken.values().removeIf(pending -> pending.sinceMs() < oldestMs);

@@ -1,5 +1,6 @@
 package io.barnabas.console.brokers;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.DescribeRestartsRequestData;
 import io.barnabas.common.message.DescribeRestartsResponseData;
@@ -24,7 +25,10 @@ public final class RestartChecks implements AutoCloseable {
     private final BrokerClient brokers;
     private final int self;
     private final Time time;
+
+    @GuardedBy("this")
     private CompletableFuture<Result> check;
+
     private volatile Result last = new Result(null, 0, 0);
 
     /**

@@ -1,5 +1,6 @@
 package io.barnabas.console.groups;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -32,8 +33,14 @@ public final class GroupLag implements AutoCloseable {
     private final Function<Collection<TopicPartition>, Map<TopicPartition, Long>> ends;
     private final Time time;
     private final CountDownLatch closed = new CountDownLatch(1);
+
+    @GuardedBy("this")
     private CompletableFuture<List<ConsumerGroup>> latest = CompletableFuture.completedFuture(List.of());
+
+    @GuardedBy("this")
     private long lastReadNs;
+
+    @GuardedBy("this")
     private boolean running;
 
     /**

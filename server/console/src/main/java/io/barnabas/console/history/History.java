@@ -1,5 +1,6 @@
 package io.barnabas.console.history;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -18,10 +19,19 @@ public final class History {
 
     private static final long MINUTE_MS = 60_000;
 
+    @GuardedBy("this")
     private final long[] timesMs = new long[SAMPLES];
+
+    @GuardedBy("this")
     private final Map<Measure, TopSeries> series = new EnumMap<>(Measure.class);
+
+    @GuardedBy("this")
     private final Map<Integer, Gap> gaps = new TreeMap<>();
+
+    @GuardedBy("this")
     private int size;
+
+    @GuardedBy("this")
     private int next;
 
     /** The last sample that lacks the traffic of a broker. */
@@ -49,7 +59,8 @@ public final class History {
         next = (next + 1) % SAMPLES;
         size = Math.min(size + 1, SAMPLES);
         missing.forEach((id, reason) -> gaps.put(id, new Gap(timeMs, reason)));
-        gaps.values().removeIf(gap -> gap.timeMs() < timesMs[index(0)]);
+        long oldestMs = timesMs[index(0)];
+        gaps.values().removeIf(gap -> gap.timeMs() < oldestMs);
     }
 
     /** The time of the newest sample; 0 if there is none. */
@@ -81,6 +92,7 @@ public final class History {
     }
 
     /** The index of a sample in the arrays. Sample 0 is the oldest one. */
+    @GuardedBy("this")
     private int index(int sample) {
         return Math.floorMod(next - size + sample, SAMPLES);
     }
@@ -101,6 +113,7 @@ public final class History {
         return graph(measure, minutes, isVisible, MINUTE_MS);
     }
 
+    @SuppressWarnings("GuardedBy") // the stream ends inside this call
     private synchronized Graph graph(Measure measure, int minutes, Predicate<String> isVisible, long minStepMs) {
         long sinceMs = latestMs() - minutes * MINUTE_MS;
         int[] samples = IntStream.range(0, size)

@@ -1,5 +1,6 @@
 package io.barnabas.console.integration;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.validation.SchemaId;
@@ -90,6 +91,8 @@ public final class SchemaDecoder {
     /** Loads the classes at the first call. */
     private static final class LazyConverter implements BiFunction<byte[], Boolean, String> {
         private final KafkaConfig config;
+
+        @GuardedBy("this")
         private BiFunction<byte[], Boolean, String> converter;
 
         LazyConverter(KafkaConfig config) {

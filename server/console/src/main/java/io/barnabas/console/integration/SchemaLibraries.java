@@ -1,5 +1,6 @@
 package io.barnabas.console.integration;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.FieldFilter;
 import io.barnabas.common.SchemaEncoder;
 import io.barnabas.feature.group.coordinator.TopicPattern;
@@ -32,6 +33,7 @@ public final class SchemaLibraries {
             Map.of("http.connect.timeout.ms", "2000", "http.read.timeout.ms", "5000");
 
     /** It stays open as long as the broker runs. */
+    @GuardedBy("SchemaLibraries.class")
     private static ClassLoader loader;
 
     private SchemaLibraries() {}

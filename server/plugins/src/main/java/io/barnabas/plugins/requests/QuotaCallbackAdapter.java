@@ -1,5 +1,6 @@
 package io.barnabas.plugins.requests;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.plugins.LoadedPlugin;
@@ -34,10 +35,12 @@ final class QuotaCallbackAdapter implements QuotaCallback {
     private final LoadedPlugin<ClientQuotaCallback> plugin;
     private final PluginPool pool;
 
-    /** The latest update of each subject that the plugin has not got yet. Guarded by this. */
+    /** The latest update of each subject that the plugin has not got yet. */
+    @GuardedBy("this")
     private final Map<Object, LoadedPlugin.Action<ClientQuotaCallback>> pending = new LinkedHashMap<>();
 
-    /** Completes when the pending updates are delivered; null while there are none. Guarded by this. */
+    /** Completes when the pending updates are delivered; null while there are none. */
+    @GuardedBy("this")
     private CompletableFuture<Void> delivery;
 
     private record Part(String name, ConfigEntityType entityType) implements ClientQuotaEntity.ConfigEntity {}

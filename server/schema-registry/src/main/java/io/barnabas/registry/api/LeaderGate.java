@@ -1,5 +1,6 @@
 package io.barnabas.registry.api;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.http.Request;
@@ -40,6 +41,8 @@ final class LeaderGate {
     private final LongFunction<Optional<Leader>> election;
     private final Store store;
     private final TlsContext tls;
+
+    @GuardedBy("this")
     private HttpClient client;
 
     /**

@@ -1,5 +1,6 @@
 package io.barnabas.registry.election;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.clients.BootstrapServers;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
@@ -41,6 +42,8 @@ public final class Election implements AutoCloseable {
     private final LogLimit logLimit = new LogLimit(Time.SYSTEM);
     private final Thread thread = new Thread(this::run, CLIENT_ID);
     private volatile boolean closed;
+
+    @GuardedBy("this")
     private Leader leader;
 
     /**

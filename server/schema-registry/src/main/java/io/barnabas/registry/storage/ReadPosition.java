@@ -1,5 +1,6 @@
 package io.barnabas.registry.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.clients.errors.TimeoutException;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.Sequences;
@@ -17,8 +18,13 @@ final class ReadPosition {
      */
     static final long PRODUCER_ID = 0x73_63_68_65_6d_61_73L;
 
+    @GuardedBy("this")
     private long offset;
+
+    @GuardedBy("this")
     private ProducerSequence next = new ProducerSequence((short) 0, 0);
+
+    @GuardedBy("this")
     private Append append;
 
     /** A batch that is being written, until it is read. */
@@ -69,7 +75,7 @@ final class ReadPosition {
 
     /** Waits until the records before an offset have been applied. */
     synchronized void await(long endOffset, long timeoutMs) {
-        waitUntil(() -> offset >= endOffset, timeoutMs);
+        waitUntil(() -> offset() >= endOffset, timeoutMs);
     }
 
     synchronized void begin(ProducerSequence sequence, List<Change> changes) {
@@ -78,7 +84,7 @@ final class ReadPosition {
 
     /** Waits until the batch of {@link #begin} has been read, and returns whether it is the one that this process has written. */
     synchronized boolean awaitAppend(long timeoutMs) {
-        waitUntil(() -> append.isOurs()[0] != null, timeoutMs);
+        waitUntil(this::isAppendRead, timeoutMs);
         return append.isOurs()[0];
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.storage.file.PageCache;
 import java.util.ArrayDeque;
@@ -25,8 +26,10 @@ final class DiskReaders {
     private final ExecutorService threads;
     private final AtomicLong unfinishedBytes = new AtomicLong();
     /** The prepared reads, oldest first. */
+    @GuardedBy("this")
     private final Queue<Kept> kept = new ArrayDeque<>();
 
+    @GuardedBy("this")
     private long heapBytes;
 
     private record Kept(long readyNs, int heapBytes, Runnable drop) {}

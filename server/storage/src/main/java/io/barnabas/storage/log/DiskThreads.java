@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.DaemonThreads;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -41,6 +42,8 @@ final class DiskThreads implements Executor {
     private final ThreadPoolExecutor threads;
     private volatile int waitsInARow;
     private volatile boolean slow;
+
+    @GuardedBy("this")
     private long lastSlowNs;
 
     DiskThreads(Path directory) {

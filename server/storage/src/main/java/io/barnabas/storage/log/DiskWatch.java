@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.concurrent.Loop;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -44,8 +45,11 @@ public final class DiskWatch {
     private volatile boolean mayBlock;
     private volatile boolean hasProgress;
     private volatile boolean isProbing;
+
+    @GuardedBy("this")
     private long probeMs;
     /** The time since the last append, or the start of the last probe. */
+    @GuardedBy("this")
     private long quietMs;
 
     private Slot newSlot() {
@@ -135,6 +139,7 @@ public final class DiskWatch {
         }
     }
 
+    @GuardedBy("this")
     private long longestOperationMs() {
         slots.removeIf(slot -> !slot.thread.isAlive());
         long longestMs = 0;

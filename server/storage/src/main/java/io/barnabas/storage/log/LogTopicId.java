@@ -2,6 +2,7 @@ package io.barnabas.storage.log;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
@@ -23,7 +24,11 @@ final class LogTopicId {
     private final TopicPartition topicPartition;
     private final PartitionMetadataFile file;
     private volatile @Nullable Uuid id;
+
+    @GuardedBy("this")
     private boolean unflushed;
+
+    @GuardedBy("this")
     private boolean hasErasureMark;
 
     LogTopicId(TopicPartition topicPartition, Path directory) throws IOException {
@@ -63,6 +68,7 @@ final class LogTopicId {
         write(requireNonNull(id));
     }
 
+    @GuardedBy("this")
     private void write(Uuid topicId) throws IOException {
         if (hasErasureMark) {
             file.writeWithErasureMark(topicId);

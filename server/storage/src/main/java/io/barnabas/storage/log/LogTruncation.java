@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -42,6 +43,7 @@ public final class LogTruncation {
     /** The offset below which records may have been acknowledged, whatever the high watermark says. */
     private final AtomicLong doubtedEnd = new AtomicLong();
 
+    @GuardedBy("lock")
     private long lowestOffset = Long.MAX_VALUE;
 
     LogTruncation(
@@ -305,6 +307,7 @@ public final class LogTruncation {
         }
     }
 
+    @GuardedBy("lock")
     private void restartAt(long newOffset) throws IOException {
         tierEpochs.delete();
         List<LogSegment> gone = local.truncateFullyAndStartAt(newOffset);
@@ -318,6 +321,7 @@ public final class LogTruncation {
         onTruncated(0);
     }
 
+    @GuardedBy("lock")
     private void onTruncated(long offset) throws IOException {
         lowestOffset = Math.min(lowestOffset, offset);
         doubtedEnd.accumulateAndGet(offset, Math::min);

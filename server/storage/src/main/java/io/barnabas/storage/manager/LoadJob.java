@@ -1,5 +1,6 @@
 package io.barnabas.storage.manager;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
@@ -49,10 +50,15 @@ final class LoadJob {
 
     private boolean hasWork;
     private long unflushedBytes;
+
+    @GuardedBy("this")
     private @Nullable LogLoader loader;
+
+    @GuardedBy("this")
     private boolean loaded;
 
     /** Whether any attempt has found records missing or damaged. The next one would not see that. */
+    @GuardedBy("this")
     private boolean hasLostRecords;
 
     private volatile boolean cancelled;
@@ -125,6 +131,7 @@ final class LoadJob {
         }
     }
 
+    @GuardedBy("this")
     private UnifiedLog recover(LogLoader loader, IntConsumer progress) throws IOException {
         loader.setProgressListener(progress);
         try {
@@ -180,6 +187,7 @@ final class LoadJob {
         }
     }
 
+    @GuardedBy("this")
     private void abandon() {
         if (loader != null) {
             try {

@@ -2,6 +2,7 @@ package io.barnabas.storage.manager;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -71,9 +72,17 @@ public final class LogLoading {
 
     /** The jobs that wait in one directory. */
     private static final class Waiting {
+        @GuardedBy("this")
         private final Queue<LoadJob> unseen = new ArrayDeque<>();
+
+        @GuardedBy("this")
         private final Queue<LoadJob> longOnes = new PriorityQueue<>(LoadJob.ORDER);
+
         private final AtomicInteger settled = new AtomicInteger();
+
+        synchronized void addAll(List<LoadJob> found) {
+            unseen.addAll(found);
+        }
 
         synchronized @Nullable LoadJob next() {
             return unseen.isEmpty() ? longOnes.poll() : unseen.poll();
@@ -151,13 +160,15 @@ public final class LogLoading {
         for (LogDirLoader directory : directories) {
             Waiting here = new Waiting();
             waiting.put(directory, here);
+            List<LoadJob> internal = new ArrayList<>();
             List<LoadJob> others = new ArrayList<>();
             for (TopicPartition tp : directory.partitions()) {
                 LoadJob job = new LoadJob(tp, directory, loaders, hook);
                 jobs.put(tp, job);
-                (job.isInternal() ? here.unseen : others).add(job);
+                (job.isInternal() ? internal : others).add(job);
             }
-            here.unseen.addAll(others);
+            here.addAll(internal);
+            here.addAll(others);
         }
         hasFoundLogs = true;
     }

@@ -2,6 +2,7 @@ package io.barnabas.storage.manager;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -75,7 +76,10 @@ public final class LogManager implements AutoCloseable {
     private volatile Consumer<LogDir> logDirFailureListener = dir -> {};
     private volatile Consumer<TopicPartition> settledListener = tp -> {};
     private volatile Runnable freeSpaceListener = () -> {};
+
+    @GuardedBy("this")
     private boolean isShutDown;
+
     private volatile LogCleaning cleaning = LogCleaning.NONE;
     private volatile @Nullable RemoteTier tier;
 

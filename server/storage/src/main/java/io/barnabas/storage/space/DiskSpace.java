@@ -1,5 +1,6 @@
 package io.barnabas.storage.space;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,7 +29,10 @@ public final class DiskSpace {
     private final AtomicLong granted = new AtomicLong();
     private volatile boolean full;
     private volatile boolean exhausted;
+
+    @GuardedBy("this")
     private long blindUntilMs = Long.MIN_VALUE;
+
     private volatile Room room = Room.UNKNOWN;
     private volatile Runnable onFull = () -> {};
     private volatile Runnable onFreeSpace = () -> {};

@@ -2,6 +2,7 @@ package io.barnabas.storage.tier;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Uuid;
 import io.barnabas.storage.tier.ObjectStore.Content;
 import java.io.ByteArrayInputStream;
@@ -45,9 +46,11 @@ public final class BuiltInStore implements RemoteStore, Closeable {
     private final String url;
     private final String clusterId;
 
-    /** In the order of use. Its lock also guards {@link #cachedBytes}. */
+    /** In the order of use. */
+    @GuardedBy("manifests")
     private final Map<ObjectKey, Manifest> manifests = new LinkedHashMap<>(16, 0.75f, true);
 
+    @GuardedBy("manifests")
     private int cachedBytes;
 
     /** The marker that writes require. Until one is known, any marker will do. */

@@ -1,5 +1,6 @@
 package io.barnabas.clients.producer.transaction;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.consumer.ConsumerGroupMetadata;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
@@ -20,7 +21,7 @@ import java.util.Set;
  * <p>There are three kinds of errors. Temporary ones are retried. After an error that breaks the transaction, only
  * {@code abortTransaction()} is allowed. After all others, only {@code close()} is.
  *
- * <p>This object's monitor guards the state. While it is held, only the log is called.
+ * <p>While this object's monitor is held, only the log is called.
  */
 public final class TransactionManager {
     private static final String LOGGER = "org.apache.kafka.clients.producer.internals.TransactionManager";
@@ -28,17 +29,32 @@ public final class TransactionManager {
     private final String transactionalId;
     private final int timeoutMs;
     private final ClientLogger log;
+
+    @GuardedBy("this")
     private final CallQueue calls = new CallQueue();
+
+    @GuardedBy("this")
     private final TransactionPartitions partitions = new TransactionPartitions();
 
+    @GuardedBy("this")
     private TransactionState state = TransactionState.UNINITIALIZED;
+
+    @GuardedBy("this")
     private RuntimeException lastError;
+
+    @GuardedBy("this")
     private ProducerIdentity identity;
+
+    @GuardedBy("this")
     private PendingOperation pending;
     /** Whether the coordinator knows the transaction. */
+    @GuardedBy("this")
     private boolean started;
 
+    @GuardedBy("this")
     private boolean epochBumpNeeded;
+
+    @GuardedBy("this")
     private boolean supportsEpochBump = true;
 
     /** @param timeoutMs the time after which the coordinator aborts a transaction */
@@ -114,6 +130,7 @@ public final class TransactionManager {
         return end(false);
     }
 
+    @GuardedBy("this")
     private PendingOperation end(boolean commit) {
         PendingOperation operation = pend(commit ? "commitTransaction" : "abortTransaction", "EndTxn(" + commit + ")");
         if (lastError instanceof ApiException cause && cause.error() == Errors.INVALID_PRODUCER_ID_MAPPING) {
@@ -154,12 +171,14 @@ public final class TransactionManager {
         }
     }
 
+    @GuardedBy("this")
     private PendingOperation pend(String call, String awaited) {
         pending = new PendingOperation(call, awaited);
         return pending;
     }
 
     /** Returns the operation that an earlier, timed-out call of the same method has started, or null. */
+    @GuardedBy("this")
     private PendingOperation pendingOrNull(String call) {
         if (pending != null && !pending.isLearned() && pending.call().equals(call)) {
             return pending;
@@ -168,6 +187,7 @@ public final class TransactionManager {
         return null;
     }
 
+    @GuardedBy("this")
     private void throwIfPending(String call) {
         if (pending == null) {
             return;
@@ -180,6 +200,7 @@ public final class TransactionManager {
                 + pending.call() + "` timed out and must be retried");
     }
 
+    @GuardedBy("this")
     private void throwIfError() {
         if (state != TransactionState.ABORTABLE_ERROR && state != TransactionState.FATAL_ERROR) {
             return;
@@ -197,6 +218,7 @@ public final class TransactionManager {
                 error, "Cannot execute transactional method because we are in an error state", lastError);
     }
 
+    @GuardedBy("this")
     private void transitionTo(TransactionState next) {
         if (!next.mayFollow(state)) {
             throw new IllegalStateException("TransactionalId " + transactionalId
@@ -237,6 +259,7 @@ public final class TransactionManager {
     }
 
     /** Whether the transaction has failed or is being aborted, so that its outstanding requests are useless. */
+    @GuardedBy("this")
     private boolean isFailedOrAborting() {
         return state == TransactionState.ABORTABLE_ERROR
                 || state == TransactionState.FATAL_ERROR
@@ -247,6 +270,7 @@ public final class TransactionManager {
      * Drops the obsolete calls. Unless the error is fatal, it keeps those that may have reached a coordinator, so that no response is
      * outstanding.
      */
+    @GuardedBy("this")
     private void giveUpCalls() {
         boolean aborting = state == TransactionState.ABORTING_TRANSACTION;
         boolean fatal = state == TransactionState.FATAL_ERROR;
@@ -426,12 +450,14 @@ public final class TransactionManager {
         operation.complete();
     }
 
+    @GuardedBy("this")
     private void requestEpochBump(PendingOperation operation) {
         clear();
         transitionTo(TransactionState.INITIALIZING);
         calls.add(new InitProducerIdCall(this, identity, operation));
     }
 
+    @GuardedBy("this")
     private void clear() {
         lastError = null;
         started = false;

@@ -1,5 +1,6 @@
 package io.barnabas.common.security.kerberos;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Durations;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
@@ -32,9 +33,17 @@ public final class KerberosLogin implements SaslLogin {
     private final long minBackoffMs;
     private final TicketCache cache;
     private final Time time;
+
+    @GuardedBy("this")
     private Subject subject;
+
+    @GuardedBy("this")
     private long renewalMs;
+
+    @GuardedBy("this")
     private long expiryMs;
+
+    @GuardedBy("this")
     private long lastLoginMs;
 
     private KerberosLogin(
@@ -120,6 +129,7 @@ public final class KerberosLogin implements SaslLogin {
         return subject;
     }
 
+    @GuardedBy("this")
     private void use(Subject newSubject, long nowMs) {
         subject = newSubject;
         lastLoginMs = nowMs;

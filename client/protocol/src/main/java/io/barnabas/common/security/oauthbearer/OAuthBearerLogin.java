@@ -1,5 +1,6 @@
 package io.barnabas.common.security.oauthbearer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.jaas.JaasEntry;
@@ -31,7 +32,11 @@ public final class OAuthBearerLogin implements SaslLogin {
     private final RenewalWindow window;
     private final Map<String, String> extensions;
     private final Time time;
+
+    @GuardedBy("this")
     private AccessToken token;
+
+    @GuardedBy("this")
     private long renewalMs;
 
     OAuthBearerLogin(TokenSource source, RenewalWindow window, Map<String, String> extensions, Time time) {

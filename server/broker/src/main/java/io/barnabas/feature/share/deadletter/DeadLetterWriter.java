@@ -1,5 +1,6 @@
 package io.barnabas.feature.share.deadletter;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.message.ProduceRequestData.PartitionProduceData;
@@ -46,6 +47,7 @@ public final class DeadLetterWriter implements AutoCloseable {
     private final Time time;
 
     /** The last write of each lane. A share partition has at most one write in all lanes. */
+    @GuardedBy("this")
     private final Map<Integer, CompletableFuture<?>> lanes = new HashMap<>();
 
     /**

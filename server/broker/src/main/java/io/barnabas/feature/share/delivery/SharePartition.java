@@ -1,5 +1,6 @@
 package io.barnabas.feature.share.delivery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.LogText;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
@@ -29,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link InFlightRecords} of one group and partition while this broker leads it. Any thread may call it. Its monitor guards
- * the records. The store is never called under it, and appends to the log never wait for it.
+ * Runs the {@link InFlightRecords} of one group and partition while this broker leads it. Any thread may call it. The store is
+ * never called under its monitor, and appends to the log never wait for it.
  *
  * <p>One write to the store is open at a time, and the next one has all changes since. When the state may be outdated, the share
  * partition is closed for good, and the next fetch loads another one.
@@ -47,11 +48,16 @@ public final class SharePartition {
 
     private final ShareKey key;
     private final ShareLog log;
+
+    @GuardedBy("this")
     private final InFlightRecords records;
+
     private final DeliveryServices services;
     private final Runnable closeListener;
     private final WaitingFetches waiting = new WaitingFetches();
     private final Meter expiredLocks = new Meter("records");
+
+    @GuardedBy("this")
     private Runnable removeMetrics;
 
     /** A copy of {@link InFlightRecords#nextOffset}, for threads that must not wait for the monitor. */
@@ -61,17 +67,29 @@ public final class SharePartition {
     private volatile ApiException closedWith;
 
     /** Whether a write is open or scheduled. */
+    @GuardedBy("this")
     private boolean writing;
 
+    @GuardedBy("this")
     private CompletableFuture<Void> lastWrite = CompletableFuture.completedFuture(null);
+
+    @GuardedBy("this")
     private CompletableFuture<Void> nextWrite = new CompletableFuture<>();
 
     /** Whether dead letters are being written, or their next attempt is scheduled. */
+    @GuardedBy("this")
     private boolean archiving;
 
+    @GuardedBy("this")
     private int deadLetterFailures;
+
+    @GuardedBy("this")
     private Future<?> alarm = CompletableFuture.completedFuture(null);
+
+    @GuardedBy("this")
     private long alarmMs = InFlightRecords.NONE;
+
+    @GuardedBy("this")
     private long usedMs;
 
     SharePartition(ShareKey key, ShareLog log, ShareState stored, DeliveryServices services, Runnable closeListener) {
@@ -107,6 +125,7 @@ public final class SharePartition {
         return counter.applyAsLong(records);
     }
 
+    @SuppressWarnings("GuardedBy") // the epoch is final
     int stateEpoch() {
         return records.stateEpoch();
     }
@@ -160,6 +179,7 @@ public final class SharePartition {
         }
     }
 
+    @GuardedBy("this")
     private Delivery acquire(FetchDataInfo read, AcquireRequest request, DeliveryLimits limits) {
         Acquisition acquisition = new Acquisition(records, request, limits, usedMs);
         setAlarm(usedMs + limits.lockMs());
@@ -183,6 +203,7 @@ public final class SharePartition {
         afterChange(limits());
     }
 
+    @GuardedBy("this")
     private void unlock(Object owner, List<StateBatch> acquired) {
         acquired.forEach(range -> records.unlock(range.firstOffset(), range.lastOffset() + 1, owner));
     }
@@ -222,6 +243,7 @@ public final class SharePartition {
         afterChange(limits);
     }
 
+    @GuardedBy("this")
     private void afterChange(DeliveryLimits limits) {
         long next = records.nextOffset(limits);
         if (next != nextOffset) {
@@ -239,6 +261,7 @@ public final class SharePartition {
     }
 
     /** Completes when the present state is stored. */
+    @GuardedBy("this")
     private CompletableFuture<Void> stored() {
         return records.hasChanges() ? nextWrite : lastWrite;
     }
@@ -347,6 +370,7 @@ public final class SharePartition {
     }
 
     /** Makes the alarm ring at this time at the latest. */
+    @GuardedBy("this")
     private void setAlarm(long atMs) {
         if (atMs < alarmMs) {
             alarm.cancel(false);

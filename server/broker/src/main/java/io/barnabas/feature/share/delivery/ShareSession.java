@@ -1,5 +1,6 @@
 package io.barnabas.feature.share.delivery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.coordinator.common.PartitionId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,15 +14,21 @@ import java.util.Set;
  */
 public final class ShareSession {
     /** The partitions, in the order in which they get their turn. A value is null until the partition has been opened for this session. */
+    @GuardedBy("this")
     private final Map<PartitionId, SharePartition> partitions = new LinkedHashMap<>();
 
     /** The share partitions in which the session may have locks, also forgotten ones. */
+    @GuardedBy("this")
     private final Set<SharePartition> used = new LinkedHashSet<>();
 
     /** The only fetch that may acquire records; null if there is none. */
+    @GuardedBy("this")
     private WaitingFetches.Fetch fetch;
 
+    @GuardedBy("this")
     private boolean closed;
+
+    @GuardedBy("this")
     private long lastDeliveryNs;
 
     /** The epoch that the next request must have. {@link ShareSessions} guards it. */
@@ -38,7 +45,8 @@ public final class ShareSession {
 
     /** The number of these partitions that the session does not have. */
     synchronized long countNew(Set<PartitionId> ids) {
-        return ids.stream().filter(id -> !partitions.containsKey(id)).count();
+        Set<PartitionId> known = partitions.keySet();
+        return ids.stream().filter(id -> !known.contains(id)).count();
     }
 
     synchronized void update(boolean isNew, Set<PartitionId> added, Set<PartitionId> forgotten) {

@@ -1,5 +1,6 @@
 package io.barnabas.feature.share.delivery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.PartitionId;
@@ -38,9 +39,17 @@ public final class ShareSessions {
 
     private final int maxSessions;
     private final DeliveryMetrics metrics;
+
+    @GuardedBy("this")
     private final Map<Member, ShareSession> sessions = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private final Set<Long> watchedConnections = new HashSet<>();
+
+    @GuardedBy("this")
     private int partitionCount;
+
+    @GuardedBy("this")
     private boolean hasMetrics;
 
     public ShareSessions(int maxSessions, DeliveryMetrics metrics) {
@@ -76,6 +85,7 @@ public final class ShareSessions {
         return session;
     }
 
+    @GuardedBy("this")
     private ShareSession open(Member member, Set<PartitionId> partitions, long connection) {
         if (!hasMetrics) {
             hasMetrics = true;
@@ -98,6 +108,7 @@ public final class ShareSessions {
         return session;
     }
 
+    @GuardedBy("this")
     private List<Map.Entry<Member, ShareSession>> surplusOf(long connection) {
         List<Map.Entry<Member, ShareSession>> all = sessions.entrySet().stream()
                 .filter(each -> each.getValue().connectionNumber == connection)
@@ -137,6 +148,7 @@ public final class ShareSessions {
      *
      * @param size the number of partitions that the session would have
      */
+    @GuardedBy("this")
     private void throwIfNoRoom(ShareSession session, long connection, long size) {
         long ofOthers = sessions.values().stream()
                 .filter(other -> other.connectionNumber == connection && !other.equals(session))
@@ -155,6 +167,7 @@ public final class ShareSessions {
         }
     }
 
+    @GuardedBy("this")
     private void update(ShareSession session, boolean isNew, Set<PartitionId> added, Set<PartitionId> forgotten) {
         partitionCount -= session.size();
         session.update(isNew, added, forgotten);

@@ -1,5 +1,6 @@
 package io.barnabas.feature.share.delivery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -17,6 +18,7 @@ public final class WaitingFetches {
         boolean mayDecline();
     }
 
+    @GuardedBy("this")
     private final Set<Fetch> fetches = new LinkedHashSet<>();
 
     WaitingFetches() {}

@@ -8,6 +8,7 @@ import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_MANAGER
 import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_READER_MAX_PENDING_TASKS;
 import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_READER_THREADS;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
@@ -57,18 +58,36 @@ final class ChunkCache {
     private final Function<String, Executor> slowWork;
     private final Loop.Timer timer;
     private final double quotaSeconds;
+
+    @GuardedBy("this")
     private final TokenBucket quota;
+
+    @GuardedBy("this")
     private final Map<LogDir, CacheDir> dirs = new HashMap<>();
 
     /** Least recently used first. */
+    @GuardedBy("this")
     private final Map<ChunkRange.Key, CachedChunk> entries = new LinkedHashMap<>(16, 0.75f, true);
 
+    @GuardedBy("this")
     private final Set<CachedChunk> waiting = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private long usedBytes;
+
+    @GuardedBy("this")
     private long heapBytes;
+
+    @GuardedBy("this")
     private int files;
+
+    @GuardedBy("this")
     private int downloads;
+
+    @GuardedBy("this")
     private long nextFileNumber;
+
+    @GuardedBy("this")
     private boolean isStopped;
 
     ChunkCache(
@@ -148,11 +167,13 @@ final class ChunkCache {
         return dir(logDir).disk;
     }
 
+    @GuardedBy("this")
     private CacheDir dir(LogDir logDir) {
         return dirs.computeIfAbsent(logDir, key -> new CacheDir(this, key, slowWork.apply("tier-cache-" + key)));
     }
 
     /** Starts or queues a download. Returns null if it does neither. */
+    @GuardedBy("this")
     private @Nullable CachedChunk add(LogDir logDir, ChunkRange range, ReadPriority priority) {
         if (priority == ReadPriority.NONE || isStopped) {
             return null;
@@ -179,6 +200,7 @@ final class ChunkCache {
     }
 
     /** Whether threads and quota allow another download. */
+    @GuardedBy("this")
     private boolean mayStart(ReadPriority priority) {
         KafkaConfig now = config.get();
         long bytesPerSecond = now.get(REMOTE_LOG_MANAGER_FETCH_MAX_BYTES_PER_SECOND);
@@ -198,6 +220,7 @@ final class ChunkCache {
      *   <li>A reader that waits may exceed a limit with the only chunk of the cache or of the directory. A read-ahead may not.
      * </ul>
      */
+    @GuardedBy("this")
     private boolean makeRoom(CacheDir dir, int bytes, ReadPriority priority) {
         if (dir.dir.watch().state().isStalled()) {
             return false;
@@ -217,6 +240,7 @@ final class ChunkCache {
     }
 
     /** Whether the cache would be too large with another chunk of this size, or is too large as it is for 0. */
+    @GuardedBy("this")
     private boolean isOverLimit(int bytes) {
         return usedBytes + bytes > config.get().get(TIER_CACHE_BYTES)
                 || files + Integer.signum(bytes) > MAX_FILES
@@ -225,10 +249,12 @@ final class ChunkCache {
                 || !FileDescriptors.PROCESS.hasRoomFor(files + 1L);
     }
 
+    @GuardedBy("this")
     private boolean isOverLimit(CacheDir dir, int bytes) {
         return dir.usedBytes + bytes > dir.limitBytes(config.get().get(LOG_DIR_RESERVED_BYTES));
     }
 
+    @GuardedBy("this")
     private void startWaiting() {
         Set<CacheDir> blocked = new LinkedHashSet<>();
         for (CachedChunk entry : new ArrayList<>(waiting)) {
@@ -246,6 +272,7 @@ final class ChunkCache {
         }
     }
 
+    @GuardedBy("this")
     private void start(CachedChunk entry) {
         ChunkRange range = entry.range;
         account(entry, 1);
@@ -339,6 +366,7 @@ final class ChunkCache {
     }
 
     /** Withholds the oldest chunks while downloads wait for space. A client that reads all of them again and again would keep it for ever. */
+    @GuardedBy("this")
     private void retireOldest(long nowMs) {
         List<CachedChunk> old = new ArrayList<>();
         for (CachedChunk entry : entries.values()) {
@@ -367,6 +395,7 @@ final class ChunkCache {
     }
 
     /** Removes an entry that is not being downloaded. */
+    @GuardedBy("this")
     private void remove(CachedChunk entry) {
         entries.remove(entry.range.key());
         waiting.remove(entry);
@@ -379,6 +408,7 @@ final class ChunkCache {
         }
     }
 
+    @GuardedBy("this")
     private void account(CachedChunk entry, int sign) {
         files += sign;
         usedBytes += (long) sign * entry.range.sizeBytes();

@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier.reads;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Loop;
@@ -64,9 +65,11 @@ public final class FollowerStart {
     private final TierMetrics metrics;
 
     /** The last search of each lane. */
+    @GuardedBy("this")
     private final List<CompletableFuture<?>> lanes =
             new ArrayList<>(Collections.nCopies(LANES, CompletableFuture.completedFuture(null)));
 
+    @GuardedBy("this")
     private int nextLane;
 
     public FollowerStart(

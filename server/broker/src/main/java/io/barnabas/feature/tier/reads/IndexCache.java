@@ -3,6 +3,7 @@ package io.barnabas.feature.tier.reads;
 import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_INDEX_FILE_CACHE_TOTAL_SIZE_BYTES;
 import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_READER_MAX_PENDING_TASKS;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
@@ -57,11 +58,14 @@ final class IndexCache {
     private final Loop loop;
 
     /** Least recently used first. */
+    @GuardedBy("this")
     private final Map<Record, Entry> done = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The log whose readers wait for each running lookup. */
+    @GuardedBy("this")
     private final Map<Record, TieredLog> running = new LinkedHashMap<>();
 
+    @GuardedBy("this")
     private long heapBytes;
 
     IndexCache(Supplier<KafkaConfig> config, Loop loop) {
@@ -117,6 +121,7 @@ final class IndexCache {
         return (V) Objects.requireNonNull(entry.value);
     }
 
+    @GuardedBy("this")
     private void add(Record key, Entry entry) {
         evict();
         done.put(key, entry);
@@ -149,6 +154,7 @@ final class IndexCache {
                 : new ApiException(Errors.UNKNOWN_SERVER_ERROR, cause.toString(), cause);
     }
 
+    @GuardedBy("this")
     private void evict() {
         long limit = Math.min(MAX_HEAP_BYTES, config.get().get(REMOTE_LOG_INDEX_FILE_CACHE_TOTAL_SIZE_BYTES));
         for (Iterator<Entry> entries = done.values().iterator(); heapBytes > limit; ) {

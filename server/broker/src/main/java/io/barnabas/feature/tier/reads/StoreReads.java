@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier.reads;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -36,8 +37,10 @@ final class StoreReads {
     private final LogLimit warnings;
 
     /** The last failure of each segment that has not been downloaded since, oldest first. */
+    @GuardedBy("this")
     private final Map<Uuid, Failure> failed = new LinkedHashMap<>();
 
+    @GuardedBy("this")
     private long failures;
 
     StoreReads(StoreCalls calls, TierMetrics metrics, Time time) {

@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
@@ -45,7 +46,7 @@ public final class GuardedStoreCalls implements StoreCalls, StoreCalls.Watch {
     /** Completes after the first attempt, with its failure or null. */
     private final CompletableFuture<@Nullable Throwable> firstAttempt = new CompletableFuture<>();
 
-    /** Guarded by this. */
+    @GuardedBy("this")
     private CompletableFuture<?> lastAttempt = firstAttempt;
 
     private volatile @Nullable String marker;

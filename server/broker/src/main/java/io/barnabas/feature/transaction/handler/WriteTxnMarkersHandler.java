@@ -2,6 +2,7 @@ package io.barnabas.feature.transaction.handler;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.message.WriteTxnMarkersRequestData;
@@ -103,6 +104,8 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
     /** Collects the outcomes by producer and partition, and sends the response after the last one. */
     private static final class PendingResponse {
         private final RequestContext context;
+
+        @GuardedBy("outcomes")
         private final Map<Long, Map<TopicPartition, Errors>> outcomes = new LinkedHashMap<>();
         /** The number of unfinished markers, plus one for the loop that submits them. */
         private final AtomicInteger remaining = new AtomicInteger(1);
@@ -128,8 +131,10 @@ public final class WriteTxnMarkersHandler implements RequestHandler<WriteTxnMark
                 }
             }));
             if (!ofProducer.isEmpty()) {
-                outcomes.computeIfAbsent(marker.producerId(), id -> new LinkedHashMap<>())
-                        .putAll(ofProducer);
+                synchronized (outcomes) {
+                    outcomes.computeIfAbsent(marker.producerId(), id -> new LinkedHashMap<>())
+                            .putAll(ofProducer);
+                }
             }
             return hosted;
         }

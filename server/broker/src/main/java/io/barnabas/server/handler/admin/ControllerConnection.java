@@ -1,12 +1,17 @@
 package io.barnabas.server.handler.admin;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+
 /**
  * Tracks the newest connection on which the controller has sent a request. A controller that gets no answer in time sends its request again
  * on a new connection. TCP may deliver the first copy after later requests, and it would undo them: UpdateMetadata has no order within a
  * controller epoch.
  */
 final class ControllerConnection {
+    @GuardedBy("this")
     private int controllerEpoch = -1;
+
+    @GuardedBy("this")
     private long connectionNumber;
 
     /**

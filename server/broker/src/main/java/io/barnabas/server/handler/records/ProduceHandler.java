@@ -2,6 +2,7 @@ package io.barnabas.server.handler.records;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -209,6 +210,8 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
 
         private boolean hasTransactionalRecords;
         private boolean hasSeveralProducers;
+
+        @GuardedBy("this")
         private RequestUnpacking unpacking;
 
         Operation(RequestContext context, ProduceRequestData request) {

@@ -1,5 +1,6 @@
 package io.barnabas.server.network.listener;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.concurrent.Futures;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -23,8 +24,14 @@ public final class BoundListeners {
 
     private final String logPrefix;
     private final Function<ListenerEndpoint, ServerBootstrap> bootstraps;
+
+    @GuardedBy("this")
     private final List<BoundListener> listeners = new ArrayList<>();
+
+    @GuardedBy("this")
     private boolean accepting;
+
+    @GuardedBy("this")
     private boolean closed;
 
     private record BoundListener(ListenerEndpoint endpoint, Channel channel) {
@@ -123,6 +130,7 @@ public final class BoundListeners {
         return removed.stream().map(BoundListener::endpoint).collect(Collectors.toSet());
     }
 
+    @GuardedBy("this")
     private void reopen(BoundListener listener) {
         try {
             BoundListener again = new BoundListener(listener.endpoint(), open(listener.endpoint(), listener.port()));

@@ -1,5 +1,6 @@
 package io.barnabas.server.network.listener;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
@@ -16,15 +17,34 @@ import java.util.Map;
  */
 public final class ConnectionQuotas {
     private final HeapShare heap;
+
+    @GuardedBy("this")
     private ConnectionLimits limits;
+
+    @GuardedBy("this")
     private Map<InetAddress, Integer> overrides;
+
+    @GuardedBy("this")
     private final Map<InetAddress, Integer> perIp = new HashMap<>();
+
+    @GuardedBy("this")
     private final Map<String, Integer> perListener = new HashMap<>();
+
+    @GuardedBy("this")
     private final AcceptRate rate = new AcceptRate();
+
+    @GuardedBy("this")
     private final Map<String, AcceptRate> listenerRates = new HashMap<>();
+
+    @GuardedBy("this")
     private final List<Runnable> onRoom = new ArrayList<>();
+
+    @GuardedBy("this")
     private int total;
+
     private volatile long heapBytes;
+
+    @GuardedBy("this")
     private long heapBytesOfBrokers;
 
     /**

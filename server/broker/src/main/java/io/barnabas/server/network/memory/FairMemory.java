@@ -1,5 +1,6 @@
 package io.barnabas.server.network.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.HashMap;
@@ -25,8 +26,13 @@ public final class FairMemory {
 
     private final HeapShare heap;
     private final long capacity;
+
+    @GuardedBy("this")
     private final Map<KafkaPrincipal, Long> held = new HashMap<>();
+
+    @GuardedBy("this")
     private final Map<KafkaPrincipal, Set<Claim>> waiting = new LinkedHashMap<>();
+
     private volatile long usedBytes;
 
     FairMemory(long capacity) {
@@ -75,6 +81,7 @@ public final class FairMemory {
         return waiting.values().stream().mapToInt(Set::size).sum();
     }
 
+    @GuardedBy("this")
     private boolean fits(KafkaPrincipal user, long bytes) {
         long freeBytes = heap.limitBytes() - usedBytes;
         long smallPartBytes = Math.min(capacity / SMALL_PARTS, freeBytes + capacity / 8);
@@ -86,6 +93,7 @@ public final class FairMemory {
         held.merge(user, bytes, (before, more) -> before + more == 0 ? null : before + more);
     }
 
+    @GuardedBy("this")
     private void grantWaiting() {
         for (Iterator<Set<Claim>> users = waiting.values().iterator(); users.hasNext(); ) {
             Set<Claim> claims = users.next();

@@ -1,5 +1,6 @@
 package io.barnabas.server.network.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -37,9 +38,14 @@ public final class RequestMemory {
     private final Time time;
     private final Meter depletedNs = new Meter("time", TimeUnit.NANOSECONDS);
     private final AtomicLong used = new AtomicLong();
+
+    @GuardedBy("queue")
     private final ArrayDeque<MemoryLease> queue = new ArrayDeque<>();
+
     private volatile int waiting;
     private volatile @Nullable MemoryLease overdraft;
+
+    @GuardedBy("queue")
     private long firstWaitsSinceNs;
 
     RequestMemory(long capacity, Time time) {
@@ -150,6 +156,7 @@ public final class RequestMemory {
         }
     }
 
+    @GuardedBy("queue")
     private void onRemoved() {
         waiting--;
         if (queue.isEmpty()) {
@@ -178,6 +185,7 @@ public final class RequestMemory {
         }
     }
 
+    @SuppressWarnings("GuardedBy") // it does not read the queue
     boolean holdsLock() {
         return Thread.holdsLock(queue);
     }

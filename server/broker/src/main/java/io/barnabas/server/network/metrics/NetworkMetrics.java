@@ -2,6 +2,7 @@ package io.barnabas.server.network.metrics;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
@@ -56,6 +57,7 @@ public final class NetworkMetrics {
     private final List<Processor> processors = new ArrayList<>();
     private final IdentityHashMap<EventExecutor, Processor> byLoop = new IdentityHashMap<>();
     /** The registry of the metrics; null until {@link #register}. */
+    @GuardedBy("this")
     private @Nullable Metrics registry;
 
     public NetworkMetrics(EventLoopGroup threads, IdleTime idleTime, MemoryPools memory) {
@@ -166,6 +168,7 @@ public final class NetworkMetrics {
      * Updates the idle time and the kinds of connections. The thread that has called {@link #register} calls it before each
      * {@link Metrics#tick}.
      */
+    @SuppressWarnings("GuardedBy") // this thread has set the registry
     public void update() {
         idleTime.update();
         for (int i = 0; i < processors.size(); i++) {

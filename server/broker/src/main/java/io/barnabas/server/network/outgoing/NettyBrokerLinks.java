@@ -1,5 +1,6 @@
 package io.barnabas.server.network.outgoing;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import io.barnabas.common.SharedThread;
 import io.barnabas.common.ThreadRules;
@@ -48,13 +49,18 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     private final EventLoopGroup group;
     private final List<EventLoop> sharedLoops = new ArrayList<>();
     private final DiskLoops fetcherLoops;
+
+    @GuardedBy("this")
     private final Map<EventLoop, List<NettyBrokerLink>> links = new LinkedHashMap<>();
+
     private final HostLookup hosts = new HostLookup();
     private final int connectTimeoutMs;
     private final Consumer<Integer> onSuspect;
     private final Time time;
     private final Function<EndPoint, ClientSecurity> security;
     private volatile BiFunction<Integer, String, EndPoint> addresses = (brokerId, listener) -> null;
+
+    @GuardedBy("this")
     private boolean closed;
 
     /**
@@ -147,7 +153,7 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
         return link;
     }
 
-    private List<NettyBrokerLink> linksOf(EventLoop loop) {
+    private synchronized List<NettyBrokerLink> linksOf(EventLoop loop) {
         return links.computeIfAbsent(loop, key -> new ArrayList<>());
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.server.replica.hosted;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.MemoryRecords;
@@ -38,7 +39,10 @@ public final class HostedPartition implements OwnedPartition {
     private final List<AppendCheck> checks;
     private final Map<Integer, FollowerFetch> waitingFollowerFetches = new ConcurrentHashMap<>(2);
     private long producerBytes;
+
+    @GuardedBy("this")
     private int fences;
+
     private volatile DiskState diskState = DiskState.RESPONSIVE;
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     /** The replicas that a reassignment adds. Null while there is no reassignment. */

@@ -2,6 +2,7 @@ package io.barnabas.server.replica.hosted;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.partition.Partition;
@@ -48,6 +49,8 @@ public abstract class ProduceOperation {
     private @Nullable RefusedFirstBatches refusals;
     private @Nullable TransactionCheck check;
     private @Nullable SchemaIds schemaIds;
+
+    @GuardedBy("this")
     private int recordErrors;
 
     /**

@@ -1,5 +1,6 @@
 package io.barnabas.server.replica.hosted;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Quantities;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
@@ -54,7 +55,11 @@ public final class ProducerMemory {
 
     private volatile long nextRecountMs;
     private volatile long problemEndMs = Long.MIN_VALUE;
+
+    @GuardedBy("this")
     private long nextQuotaMs;
+
+    @GuardedBy("this")
     private long nextWarningMs;
 
     /** @param bytesOfLogs sums up the producer state of all logs */

@@ -2,6 +2,7 @@ package io.barnabas.server.replica.hosted;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.concurrent.Loop;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnpackingQueue {
     private final Executor threads;
     /** The tasks by user. The first task of each user is running, or waits for a thread. */
+    @GuardedBy("this")
     private final Map<Object, Queue<Runnable>> tasks = new HashMap<>();
 
     /** @param threads an executor with at least two threads */

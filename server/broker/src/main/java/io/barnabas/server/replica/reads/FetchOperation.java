@@ -2,6 +2,7 @@ package io.barnabas.server.replica.reads;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.server.replica.reads.PartitionRead.Found;
 import io.barnabas.server.replica.waiting.DelayedOperation;
 import io.barnabas.server.replica.waiting.RequestTimer;
@@ -215,11 +216,16 @@ public abstract class FetchOperation {
         private final WaitCounter counter;
         private final AwaitedFollowers awaitedFollowers;
         private final RequestTimer timer;
+
+        @GuardedBy("this")
         private final Map<FetchPartition, Integer> bytes = new HashMap<>();
         /** The partitions whose preparations end the wait when all are done. */
+        @GuardedBy("this")
         private final Set<FetchPartition> preparing;
 
+        @GuardedBy("this")
         private long total;
+
         private long diskWaitMs;
 
         DelayedFetch(

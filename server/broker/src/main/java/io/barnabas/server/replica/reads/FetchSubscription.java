@@ -2,6 +2,7 @@ package io.barnabas.server.replica.reads;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.partition.Replica;
 import io.barnabas.server.replica.waiting.WaitList;
 import java.util.ArrayList;
@@ -28,17 +29,29 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. Locks are taken in this order: an entry, a wait list, the subscription.
  */
 public final class FetchSubscription {
+    @GuardedBy("this")
     private final Map<FetchPartition, Entry> entries = new LinkedHashMap<>();
     /** The active partitions, in the order in which they are read. */
+    @GuardedBy("this")
     private final Set<Entry> active = new LinkedHashSet<>();
 
     /** The fetch in progress, or null. If a client sends another one without waiting, the older one reads nothing more. */
+    @GuardedBy("this")
     private @Nullable Object fetch;
 
+    @GuardedBy("this")
     private @Nullable Consumer<FetchPartition> waiter;
+
+    @GuardedBy("this")
     private @Nullable FetchParams params;
+
+    @GuardedBy("this")
     private @Nullable FetchAccess permissions;
+
+    @GuardedBy("this")
     private long lastFetchMs;
+
+    @GuardedBy("this")
     private boolean kept;
 
     /** One partition and its place in a wait list. */
@@ -105,6 +118,7 @@ public final class FetchSubscription {
         activate(entries.computeIfAbsent(partition, Entry::new));
     }
 
+    @GuardedBy("this")
     private void activate(Entry entry) {
         endIdleTime(entry);
         entry.marked = true;
@@ -115,6 +129,7 @@ public final class FetchSubscription {
      * Credits an idle follower with the fetches of its session. An idle follower was caught up at each fetch of its session. The time only
      * matters once the log has grown.
      */
+    @GuardedBy("this")
     private void endIdleTime(Entry entry) {
         if (entry.idleFollower != null) {
             entry.idleFollower.onIdleUntil(lastFetchMs, requireNonNull(params).replicaEpoch());
@@ -257,6 +272,7 @@ public final class FetchSubscription {
         maybeUnsubscribe();
     }
 
+    @GuardedBy("this")
     private void maybeDeactivate(@Nullable Entry entry, PartitionRead read) {
         if (entry == null || entry.marked || !entry.partition.isUpToDate(read)) {
             return;

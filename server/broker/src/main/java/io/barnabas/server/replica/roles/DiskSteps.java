@@ -1,5 +1,6 @@
 package io.barnabas.server.replica.roles;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
@@ -118,12 +119,20 @@ public final class DiskSteps {
         return step.postponement().get();
     }
 
-    /** Runs the steps that have no result yet. Its monitor guards the results. */
+    /** Runs the steps that have no result yet. */
     private final class Worker implements Runnable {
         private final List<Step> steps;
+
+        @GuardedBy("this")
         private final List<Errors> results;
+
+        @GuardedBy("this")
         private @Nullable Step current;
+
+        @GuardedBy("this")
         private @Nullable RuntimeException failure;
+
+        @GuardedBy("this")
         private boolean ended;
 
         Worker(List<Step> steps, List<Errors> results) {
@@ -180,6 +189,7 @@ public final class DiskSteps {
             return true;
         }
 
+        @GuardedBy("this")
         private void end() {
             ended = true;
             notifyAll();
@@ -206,6 +216,7 @@ public final class DiskSteps {
             }
         }
 
+        @GuardedBy("this")
         private void leaveBehind(Step step) {
             ended = true;
             leftBehind.add(step);

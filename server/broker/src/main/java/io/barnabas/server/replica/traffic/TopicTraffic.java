@@ -1,5 +1,6 @@
 package io.barnabas.server.replica.traffic;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.protocol.ApiException;
@@ -20,6 +21,7 @@ public final class TopicTraffic {
     /** The meters by the ordinal of their metric; null until something is counted. Elements are null until they are needed. */
     private volatile Meter @Nullable [] meters;
 
+    @GuardedBy("this")
     private boolean removed;
 
     public TopicTraffic(String topic, BrokerTraffic all) {

@@ -1,5 +1,6 @@
 package io.barnabas.server.replica.waiting;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,9 @@ public final class WaitList {
         }
     }
 
+    @GuardedBy("this")
     private @Nullable Ticket first;
+
     private volatile int size;
 
     /**

@@ -1,5 +1,6 @@
 package io.barnabas.server.security.listener;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.common.security.SecurityProtocol;
@@ -36,11 +37,15 @@ public final class BrokerSecurity {
     private final ScramAccounts accounts;
     private final PluginHost host;
     private final CertificateExpiry expiry = new CertificateExpiry();
+
+    @GuardedBy("this")
     private final FileStates files = new FileStates();
+
     private volatile Map<String, ListenerSecurity> listeners = Map.of();
     /** The protection of the links, by the names of the listeners that brokers use among themselves. */
     private final Map<String, ClientSecurity> links;
 
+    @GuardedBy("this")
     private KafkaConfig config;
 
     /** Sets up the protection without running plugins. Logins that need one fail. */
@@ -147,6 +152,7 @@ public final class BrokerSecurity {
         }
     }
 
+    @GuardedBy("this")
     private void replace(Listener listener, ListenerSecurity security) {
         ListenerSettings settings = new ListenerSettings(config, listener.name());
         TlsContext renewed = TlsContext.forServer(serverTls(settings, listener.securityProtocol()));

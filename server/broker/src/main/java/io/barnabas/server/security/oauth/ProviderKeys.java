@@ -1,5 +1,6 @@
 package io.barnabas.server.security.oauth;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.UrlSecrets;
 import java.io.IOException;
@@ -40,6 +41,7 @@ final class ProviderKeys implements VerificationKeyResolver {
     private volatile long endedNs;
     private volatile boolean failed;
     /** The latest fetch; null before the first login. */
+    @GuardedBy("this")
     private Fetch last;
 
     private record Fetch(Thread thread, long startedNs) {}

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log.checkpoint;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ public final class OffsetCheckpointFile {
     public static final String CLEANER = "cleaner-offset-checkpoint";
 
     private final AtomicFile file;
+
+    @GuardedBy("this")
     private @Nullable Map<TopicPartition, Long> lastWritten;
 
     public OffsetCheckpointFile(Path directory, String name) {

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log.cleaner;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Loop;
@@ -40,6 +41,8 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
     private final Throttler throttler;
     private final Time time;
     private final IntFunction<ScheduledExecutorService> threads;
+
+    @GuardedBy("this")
     private final List<ScheduledExecutorService> running = new ArrayList<>();
     /** The work of {@link #running}, in the same order. */
     private final List<CleanerThread> workers = new CopyOnWriteArrayList<>();
@@ -133,6 +136,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private void resize(int count) {
         while (running.size() > count) {
             // The thread finishes its current cleaning.
@@ -144,6 +148,7 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private void startThread(int id) {
         ScheduledExecutorService executor = threads.apply(id);
         running.add(id, executor);

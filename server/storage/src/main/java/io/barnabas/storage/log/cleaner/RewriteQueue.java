@@ -1,5 +1,6 @@
 package io.barnabas.storage.log.cleaner;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Queue;
@@ -13,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class RewriteQueue {
     private record Task(long bytes, Runnable work) {}
 
+    @GuardedBy("this")
     private final Queue<Task> waiting = new ArrayDeque<>();
+
     private volatile Runnable urgentWork = () -> {};
     /** The rewriter's thread while it works, or null. Logs that are being loaded are erased on other threads. */
     private volatile @Nullable Thread worker;

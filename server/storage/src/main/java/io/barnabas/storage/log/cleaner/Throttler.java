@@ -1,5 +1,6 @@
 package io.barnabas.storage.log.cleaner;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Meter;
 import java.util.function.LongConsumer;
@@ -13,7 +14,11 @@ final class Throttler {
     private final LongConsumer pause;
     private final Meter bytes = new Meter("bytes");
     private volatile double bytesPerSecond;
+
+    @GuardedBy("this")
     private long periodStartNs;
+
+    @GuardedBy("this")
     private double observed;
 
     /**

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log.epoch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
 import io.barnabas.storage.space.NoSpace;
@@ -31,6 +32,7 @@ public final class LeaderEpochFileCache {
     private volatile boolean dirty;
 
     /** Whether the file differs from the entries in memory. */
+    @GuardedBy("this")
     private boolean stale;
 
     /** Reads a checkpoint file that belongs to no open log. */
@@ -229,6 +231,7 @@ public final class LeaderEpochFileCache {
         return logLock == null || logLock.isHeldByCurrentThread();
     }
 
+    @GuardedBy("this")
     private void replace(List<EpochEntry> next) throws IOException {
         epochs = List.copyOf(next);
         dirty = true;

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log.index;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
@@ -57,12 +58,16 @@ abstract class IndexFile {
     /** Counts removals of entries. A concurrent reader must discard its result if this has changed. */
     private volatile int truncations;
     /** How many entries the file holds; touched by the writer only. */
+    @GuardedBy("this")
     private int written;
 
     /** Whether the file may be longer than its entries: preallocated, or cut in memory only. */
+    @GuardedBy("this")
     private boolean oversized;
 
+    @GuardedBy("this")
     private boolean synced = true;
+
     private boolean isReadOnly;
 
     /** Consecutive entries in memory, the first of which is number {@code firstEntry} of the index. */
@@ -130,7 +135,8 @@ abstract class IndexFile {
         return (int) (offset - baseOffset);
     }
 
-    /** Returns the buffer for the next entry, which {@link #appended} publishes. The caller holds this object's monitor. */
+    /** Returns the buffer for the next entry, which {@link #appended} publishes. */
+    @GuardedBy("this")
     final ByteBuffer nextSlot() throws IOException {
         int count = entries();
         Run run = tail;
@@ -420,6 +426,7 @@ abstract class IndexFile {
     }
 
     /** Continues behind this many written entries, of which the last ones are in the buffer. */
+    @GuardedBy("this")
     private void reset(int count, ByteBuffer last) {
         recent = null;
         written = count;
@@ -431,6 +438,7 @@ abstract class IndexFile {
      * Writes the entries that the file lacks, or returns false and keeps them in memory if the disk is full. The log refuses appends long
      * before they become many.
      */
+    @GuardedBy("this")
     private boolean writeTailIfThereIsRoom() throws IOException {
         try {
             writeTail();
@@ -444,6 +452,7 @@ abstract class IndexFile {
     }
 
     /** Writes the entries the file lacks; false if it lacks none. */
+    @GuardedBy("this")
     private boolean writeTail() throws IOException {
         Run run = tail;
         int count = entries;

@@ -2,6 +2,7 @@ package io.barnabas.storage.log.index;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
@@ -35,7 +36,9 @@ public final class TransactionIndex {
     /** The newest entries, which are not written yet because the disk was full. */
     private volatile List<AbortedTxn> unwritten = List.of();
 
+    @GuardedBy("this")
     private boolean synced = true;
+
     private boolean isReadOnly;
     private volatile Checksum checksum = Checksum.EMPTY;
 
@@ -150,6 +153,7 @@ public final class TransactionIndex {
         return known != null && fetchOffset >= known.fromOffset();
     }
 
+    @GuardedBy("this")
     private void writeAll(List<AbortedTxn> waiting) throws IOException {
         while (!waiting.isEmpty()) {
             write(waiting.get(0));
@@ -158,6 +162,7 @@ public final class TransactionIndex {
         }
     }
 
+    @GuardedBy("this")
     private void write(AbortedTxn txn) throws IOException {
         int count = entries();
         ByteBuffer bytes = ByteBuffer.allocate(AbortedTxn.SIZE);
@@ -401,6 +406,7 @@ public final class TransactionIndex {
         return count;
     }
 
+    @GuardedBy("this")
     private void resize(int count) throws IOException {
         // The file may end in the middle of an entry.
         if ((Files.exists(file) ? Files.size(file) : 0) == (long) count * AbortedTxn.SIZE) {
