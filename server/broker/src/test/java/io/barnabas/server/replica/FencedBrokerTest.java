@@ -10,7 +10,9 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.FetchIsolation;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -57,12 +59,16 @@ class FencedBrokerTest {
         Partition partition = broker.manager.partition("orders", 0);
         List<Executable> others = List.of(
                 () -> partition.latestOffset(FetchIsolation.HIGH_WATERMARK, -1, true),
-                () -> partition.endOffsetForLeaderEpoch(-1, 0, false),
-                () -> partition.deleteRecords(0));
+                () -> partition.endOffsetForLeaderEpoch(-1, 0, false));
         for (Executable other : others) {
             assertEquals(
                     REFUSED, List.of(assertThrows(ApiException.class, other).error()));
         }
+        List<Errors> deletion = new ArrayList<>();
+        broker.manager.forEachHosted((tp, hosted) -> hosted.executeAlways(() -> deletion.add(
+                assertThrows(ApiException.class, () -> hosted.partition().deleteRecords(0))
+                        .error())));
+        assertEquals(Set.copyOf(REFUSED), Set.copyOf(deletion));
     }
 
     @Test
