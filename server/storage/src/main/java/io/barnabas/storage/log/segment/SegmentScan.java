@@ -198,7 +198,7 @@ public final class SegmentScan {
         while (cursor != null && cursor.header().lastOffset() < endOffset) {
             RecordBatch header = cursor.header();
             boolean last = header.nextOffset() == endOffset;
-            onBatch.accept(header.isControlBatch() ? cursor.load(Integer.MAX_VALUE) : header);
+            onBatch.accept(header.isControlBatch() ? load(cursor) : header);
             if (last || cursor.nextPosition() == segment.size()) {
                 return;
             }
@@ -206,6 +206,11 @@ public final class SegmentScan {
                 throw segment.search().damaged(cursor.nextPosition());
             }
         }
+    }
+
+    private RecordBatch load(FileBatchCursor cursor) throws IOException {
+        throwIfLargeAndDamaged(cursor.position(), cursor.header().sizeInBytes());
+        return cursor.load(Integer.MAX_VALUE);
     }
 
     /**
@@ -229,7 +234,7 @@ public final class SegmentScan {
             if (header.lastOffset() < startingOffset || header.maxTimestamp() < timestamp) {
                 continue;
             }
-            TimestampAndOffset found = find(cursor.load(Integer.MAX_VALUE), timestamp, startingOffset);
+            TimestampAndOffset found = find(load(cursor), timestamp, startingOffset);
             if (found != null) {
                 return found;
             }
@@ -244,8 +249,7 @@ public final class SegmentScan {
             return null;
         }
         FileBatchCursor cursor = segment.translateOffset(max.offset());
-        TimestampAndOffset indexed =
-                cursor == null ? null : find(cursor.load(Integer.MAX_VALUE), max.timestamp(), startOffset);
+        TimestampAndOffset indexed = cursor == null ? null : find(load(cursor), max.timestamp(), startOffset);
         return indexed != null ? indexed : searchMaxTimestamp(startOffset);
     }
 
@@ -256,7 +260,7 @@ public final class SegmentScan {
         while (cursor != null) {
             long known = max == null ? RecordBatch.NO_TIMESTAMP : max.timestamp();
             if (cursor.header().maxTimestamp() > known) {
-                max = latest(cursor.load(Integer.MAX_VALUE), startOffset, max);
+                max = latest(load(cursor), startOffset, max);
             }
             cursor = cursor.next() ? cursor : null;
         }
