@@ -54,7 +54,7 @@ public final class ProcessLogs implements InvocationInterceptor, AfterEachCallba
 
     static void assertNoAssertionHasFailed() {
         List<String> traces = new ArrayList<>();
-        for (RunningProcess process : FAILED_ASSERTIONS.keySet()) {
+        for (RunningProcess process : List.copyOf(FAILED_ASSERTIONS.keySet())) {
             String first = FAILED_ASSERTIONS.remove(process);
             traces.add(process.transcript()
                     .lines()
