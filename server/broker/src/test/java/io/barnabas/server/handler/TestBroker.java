@@ -1,5 +1,6 @@
 package io.barnabas.server.handler;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -112,7 +113,7 @@ public final class TestBroker implements AutoCloseable {
     volatile Controller controller = FakeController.ACTIVE;
 
     /** Gets the batches that unpack to too much for a network thread. */
-    volatile Executor unpackersInUse = Runnable::run;
+    volatile Executor unpackersInUse = ThreadRules::runBlocking;
 
     /** Knows no schema, and answers nothing. */
     public volatile SchemaIds schemaIdsInUse = SchemaIds.UNAVAILABLE;
