@@ -4,6 +4,8 @@ import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.TxnIndexChecksums;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.index.OffsetPosition;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -30,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * TrustedPart} and {@link SegmentScan}.
  */
 final class RecoveryForecast {
-    private final StoppedLog log;
+    private final Path folder;
+    private final List<String> names;
     private final ObjLongConsumer<RecordBatch> onBatch;
     /** The {@code .swap} files whose replacement is complete, by base offset. */
     private final NavigableSet<Long> swaps;
@@ -41,13 +44,14 @@ final class RecoveryForecast {
     private LastBatch last = LastBatch.NONE;
     private boolean isLastValid;
 
-    RecoveryForecast(StoppedLog log, ObjLongConsumer<RecordBatch> onBatch) throws IOException {
-        this.log = log;
+    RecoveryForecast(Path folder, List<String> names, ObjLongConsumer<RecordBatch> onBatch) throws IOException {
+        this.folder = folder;
+        this.names = names;
         this.onBatch = onBatch;
         this.swaps = marked(LogFileNames.SWAP, "");
         marked(LogFileNames.CLEANED, "")
                 .forEach(unfinished -> swaps.tailSet(unfinished).clear());
-        this.segments = log.offsets(LogFileNames.LOG);
+        this.segments = LogFileNames.offsets(names, LogFileNames.LOG);
         applySwaps();
     }
 
@@ -56,7 +60,7 @@ final class RecoveryForecast {
             return new LastBatch(0, -1);
         }
         long first = isClean ? segments.last() : segmentOf(recoveryPoint);
-        NavigableSet<Long> rollMarks = log.offsets(LogFileNames.UNFLUSHED);
+        NavigableSet<Long> rollMarks = LogFileNames.offsets(names, LogFileNames.UNFLUSHED);
         for (long base : segments.tailSet(first)) {
             boolean isIntact = readSegment(base, recoveryPoint, isClean);
             Long mark = rollMarks.higher(endOffset);
@@ -73,8 +77,17 @@ final class RecoveryForecast {
             readSegment(base, base, true);
         }
         // If damage hides the last batch, the epoch of an earlier one would make the log look older than it is.
-        int hidden = isLastValid && last.nextOffset() == end ? -1 : log.checkpointedEpochBelow(end);
+        int hidden = isLastValid && last.nextOffset() == end ? -1 : checkpointedEpochBelow(folder, end);
         return new LastBatch(end, Math.max(hidden, last.epoch()));
+    }
+
+    /** Returns the newest leader epoch of the checkpoint file that begins below an offset, or -1. */
+    static int checkpointedEpochBelow(Path folder, long end) throws IOException {
+        List<LeaderEpochCheckpoint.Line> epochs = new LeaderEpochCheckpointFile(folder).read();
+        return epochs.stream()
+                .filter(each -> each.startOffset() < end)
+                .mapToInt(LeaderEpochCheckpoint.Line::epoch)
+                .reduce(-1, Math::max);
     }
 
     private long segmentOf(long offset) {
@@ -95,7 +108,7 @@ final class RecoveryForecast {
 
     /** Returns the offsets of the files that have a mark behind this suffix. */
     private NavigableSet<Long> marked(String mark, String suffix) {
-        List<String> unmarked = log.names().stream()
+        List<String> unmarked = names.stream()
                 .filter(name -> name.endsWith(mark))
                 .map(name -> name.substring(0, name.length() - mark.length()))
                 .toList();
@@ -104,11 +117,11 @@ final class RecoveryForecast {
 
     /** The swap of a {@code .log} removes the old indexes, also those that it does not replace. */
     private Path file(long base, String suffix) {
-        Path swap = LogFileNames.file(log.folder(), base, suffix + LogFileNames.SWAP);
+        Path swap = LogFileNames.file(folder, base, suffix + LogFileNames.SWAP);
         boolean isSwapped = swaps.contains(base)
                 && (Files.exists(swap)
                         || marked(LogFileNames.SWAP, LogFileNames.LOG).contains(base));
-        return isSwapped ? swap : LogFileNames.file(log.folder(), base, suffix);
+        return isSwapped ? swap : LogFileNames.file(folder, base, suffix);
     }
 
     private ReadOnlySegment open(long base) throws IOException {
@@ -133,8 +146,7 @@ final class RecoveryForecast {
     private TrustedPart.@Nullable End trustedPart(LogSegment segment, long recoveryPoint, boolean isClean)
             throws IOException {
         long base = segment.baseOffset();
-        if (segment.offsetIndex().isMissing()
-                || !segment.txnIndex().load(TxnIndexChecksums.expected(log.folder(), base))) {
+        if (segment.offsetIndex().isMissing() || !segment.txnIndex().load(TxnIndexChecksums.expected(folder, base))) {
             return null;
         }
         try {
@@ -175,9 +187,11 @@ final class RecoveryForecast {
     }
 
     private long lastIntactSnapshot(long end) throws IOException {
-        for (long offset : log.offsets(LogFileNames.SNAPSHOT).headSet(end, true).descendingSet()) {
+        for (long offset : LogFileNames.offsets(names, LogFileNames.SNAPSHOT)
+                .headSet(end, true)
+                .descendingSet()) {
             try {
-                ProducerSnapshotFile.read(LogFileNames.file(log.folder(), offset, LogFileNames.SNAPSHOT));
+                ProducerSnapshotFile.read(LogFileNames.file(folder, offset, LogFileNames.SNAPSHOT));
                 return offset;
             } catch (CorruptSnapshotException e) {
                 // Recovery takes an older one.

@@ -2,8 +2,6 @@ package io.barnabas.storage.log.stopped;
 
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.encryption.TopicKeyFile;
-import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
-import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,18 +69,9 @@ public record StoppedLog(Path folder, List<String> names) {
     public LastBatch endAfterRecovery(long recoveryPoint, boolean isClean, ObjLongConsumer<RecordBatch> onBatch)
             throws IOException {
         if (!isEncrypted()) {
-            return new RecoveryForecast(this, onBatch).end(recoveryPoint, isClean);
+            return new RecoveryForecast(folder, names, onBatch).end(recoveryPoint, isClean);
         }
         long end = offsets(LogFileNames.LOG).stream().reduce(Math.max(0, recoveryPoint), Math::max);
-        return new LastBatch(end, checkpointedEpochBelow(end));
-    }
-
-    /** Returns the newest leader epoch of the checkpoint file that begins below an offset, or -1. */
-    int checkpointedEpochBelow(long end) throws IOException {
-        List<LeaderEpochCheckpoint.Line> epochs = new LeaderEpochCheckpointFile(folder).read();
-        return epochs.stream()
-                .filter(each -> each.startOffset() < end)
-                .mapToInt(LeaderEpochCheckpoint.Line::epoch)
-                .reduce(-1, Math::max);
+        return new LastBatch(end, RecoveryForecast.checkpointedEpochBelow(folder, end));
     }
 }
