@@ -220,7 +220,7 @@ final class MetricsCluster implements AutoCloseable {
         ((PluginHost) get(broker, "plugins")).plugin("com.example.Plugin");
         call(create("io.barnabas.feature.tier.store.TierMetrics", metrics), "onCopy", TOPIC);
         call(create("io.barnabas.feature.encryption.TopicGauges", metrics), "show", Map.of(TOPIC, true));
-        String replica = "io.barnabas.server.replica.";
+        String replica = "io.barnabas.server.replica.traffic.";
         Object traffic = create(replica + "TopicTraffic", TOPIC, create(replica + "BrokerTraffic", metrics));
         for (Object metric : Class.forName(replica + "TrafficMetric").getEnumConstants()) {
             // From here on, they exist only for the whole broker.
