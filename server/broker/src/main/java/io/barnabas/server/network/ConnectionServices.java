@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.Time;
 import io.barnabas.server.handler.RequestHandlers;
+import io.barnabas.server.network.listener.SocketServerConfig;
 import io.barnabas.server.network.memory.MemoryPools;
 import io.barnabas.server.network.metrics.NetworkMetrics;
 import io.barnabas.server.network.response.ResponseEncoder;

@@ -8,6 +8,7 @@ import io.barnabas.server.network.listener.AcceptGate;
 import io.barnabas.server.network.listener.BoundListeners;
 import io.barnabas.server.network.listener.ConnectionQuotas;
 import io.barnabas.server.network.listener.ListenerEndpoint;
+import io.barnabas.server.network.listener.SocketServerConfig;
 import io.barnabas.server.network.memory.MemoryPools;
 import io.barnabas.server.network.metrics.IdleTime;
 import io.barnabas.server.network.metrics.NetworkMetrics;

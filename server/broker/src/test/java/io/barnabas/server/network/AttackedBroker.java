@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.security.SecurityProtocol;
-import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
-import io.barnabas.server.network.SocketServerConfig.RequestLimits;
+import io.barnabas.server.network.listener.SocketServerConfig.ConnectionLimits;
+import io.barnabas.server.network.listener.SocketServerConfig.RequestLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.handler.RequestContext;
-import io.barnabas.server.network.SocketServerConfig.RequestLimits;
+import io.barnabas.server.network.listener.SocketServerConfig.RequestLimits;
 import io.barnabas.server.network.memory.ConnectionMemory;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.barnabas.common.ManualTime;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.Auditor;
-import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
+import io.barnabas.server.network.listener.SocketServerConfig.ConnectionLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.security.SecurityProtocol;
-import io.barnabas.server.network.SocketServerConfig.RequestLimits;
+import io.barnabas.server.network.listener.SocketServerConfig.RequestLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

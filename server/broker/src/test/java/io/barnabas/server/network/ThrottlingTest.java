@@ -27,7 +27,7 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestQuota;
 import io.barnabas.server.handler.security.SaslAuthenticateHandler;
 import io.barnabas.server.handler.security.SaslHandshakeHandler;
-import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
+import io.barnabas.server.network.listener.SocketServerConfig.ConnectionLimits;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaWindows;
 import io.barnabas.server.security.AuthorizableRequest;

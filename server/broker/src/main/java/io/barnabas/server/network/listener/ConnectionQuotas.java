@@ -3,7 +3,7 @@ package io.barnabas.server.network.listener;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.server.config.HeapShare;
-import io.barnabas.server.network.SocketServerConfig.ConnectionLimits;
+import io.barnabas.server.network.listener.SocketServerConfig.ConnectionLimits;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

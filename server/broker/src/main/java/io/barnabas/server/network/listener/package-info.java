@@ -1,4 +1,4 @@
-/** The open ports of a broker, and the limits on the number and the rate of their connections. */
+/** The open ports of a broker, their settings, and the limits on the number and the rate of connections. */
 @NullMarked
 package io.barnabas.server.network.listener;
 

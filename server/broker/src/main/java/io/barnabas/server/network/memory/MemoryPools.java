@@ -3,7 +3,7 @@ package io.barnabas.server.network.memory;
 import io.barnabas.common.Time;
 import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.HeapShare;
-import io.barnabas.server.network.SocketServerConfig.RequestLimits;
+import io.barnabas.server.network.listener.SocketServerConfig.RequestLimits;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.util.internal.PlatformDependent;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.barnabas.common.protocol.ResponseHeader;
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.handler.RequestObserver;
-import io.barnabas.server.network.SocketServerConfig.RequestLimits;
+import io.barnabas.server.network.listener.SocketServerConfig.RequestLimits;
 import io.barnabas.server.network.memory.FairMemory;
 import io.barnabas.server.network.memory.MemoryPools;
 import io.barnabas.server.network.metrics.ConnectionTimer;

@@ -1,8 +1,8 @@
-package io.barnabas.server.network;
+package io.barnabas.server.network.listener;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.server.network.SocketServerConfig.SocketOptions;
+import io.barnabas.server.network.listener.SocketServerConfig.SocketOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.junit.jupiter.params.ParameterizedTest;

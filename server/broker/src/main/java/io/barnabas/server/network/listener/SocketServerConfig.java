@@ -1,6 +1,5 @@
-package io.barnabas.server.network;
+package io.barnabas.server.network.listener;
 
-import io.barnabas.server.network.listener.ListenerEndpoint;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,7 @@ public record SocketServerConfig(
          * limits a connection to 200 KB per round trip, so it applies only within this machine. There, with BBR, a larger
          * buffer slows Apache's consumer down by a third.
          */
-        int sendBufferBytes(InetAddress local, InetAddress remote) {
+        public int sendBufferBytes(InetAddress local, InetAddress remote) {
             boolean isNear = remote.isLoopbackAddress() || remote.equals(local);
             return isNear || sendBufferBytes != DEFAULT.sendBufferBytes ? sendBufferBytes : -1;
         }
