@@ -1,8 +1,10 @@
 package io.barnabas.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.MemoryRecords;
@@ -121,7 +123,9 @@ class EncryptionMutationsTest {
     void shouldNoticeADirectoryThatLosesItsMark() {
         expect("EncryptedMeansMarked", "", afterAppend(segment -> {
             Path logDirectory = segment.getParent().getParent();
-            new BrokerMetadataCheckpoint(logDirectory).mark(false);
+            // The change forces a file, and the append runs on an event loop.
+            ThreadRules.runBlocking(
+                    () -> assertDoesNotThrow(() -> new BrokerMetadataCheckpoint(logDirectory).mark(false)));
         }));
     }
 

@@ -3,6 +3,7 @@ package io.barnabas.simulation;
 import static io.barnabas.simulation.Mutations.handler;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
@@ -34,6 +35,7 @@ import io.barnabas.storage.log.PartitionLog;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -269,7 +271,10 @@ class MutationsTest {
             @Override
             public FetchDataInfo tryRead(
                     long start, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepare) {
-                return log.read(start, maxBytes, isolation, minOneMessage);
+                // Past the log's own assertion, because the simulated disk must notice it too.
+                AtomicReference<FetchDataInfo> read = new AtomicReference<>();
+                ThreadRules.runBlocking(() -> read.set(log.read(start, maxBytes, isolation, minOneMessage)));
+                return read.get();
             }
         }));
     }
