@@ -1,5 +1,6 @@
 package io.barnabas.partition;
 
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,13 @@ public record LogReadInfo(
      * batch reports a record that is too large, and fails.
      */
     public LogReadInfo withoutIncompleteFirstBatch() {
-        return data == null || !data.firstEntryIncomplete() ? this : withoutRecords();
+        if (data == null || !data.firstEntryIncomplete()) {
+            return this;
+        }
+        // The cut stays, because that batch is a reason not to wait.
+        FetchDataInfo none =
+                data.endsEarly() ? new FetchDataInfo(MemoryRecords.EMPTY, false, null, data.cut(), null) : null;
+        return new LogReadInfo(none, null, highWatermark, lastStableOffset, logStartOffset);
     }
 
     public LogReadInfo withoutRecords() {

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.OffsetQuery;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import io.barnabas.storage.log.segment.TimestampAndOffset;
@@ -149,6 +150,16 @@ class PartitionReadsTest {
         assertTrue(partition.hasRecordsFor(new Position(1)));
         assertFalse(partition.hasRecordsFor(new Position(2)));
         assertEquals(0, log.reads());
+    }
+
+    @Test
+    void shouldNotWaitBehindAFirstBatchThatDoesNotFit() {
+        FetchDataInfo part = new FetchDataInfo(Batches.of("a"), true, null, FetchDataInfo.Cut.FULL, null);
+
+        LogReadInfo read = new LogReadInfo(part, null, 2, 2, 0).withoutIncompleteFirstBatch();
+
+        assertEquals(0, read.sizeInBytes());
+        assertTrue(read.data().endsEarly());
     }
 
     @Test

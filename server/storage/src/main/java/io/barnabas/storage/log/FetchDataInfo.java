@@ -22,9 +22,11 @@ public record FetchDataInfo(
         @Nullable List<AbortedTxn> abortedTransactions,
         Cut cut,
         @Nullable Pending pending) {
-    /** The reason why a read has stopped before its limits. */
+    /** The reason why waiting would not make a read longer. */
     public enum Cut {
         NONE,
+        /** The read has reached its byte limit, or the end of a segment that further records follow. */
+        FULL,
         /** The read has stopped before a run of empty batches. */
         BEFORE_EMPTY_BATCHES,
         /** The read consists of one empty batch. */
@@ -56,8 +58,8 @@ public record FetchDataInfo(
         return new FetchDataInfo(MemoryRecords.EMPTY, false, null, Cut.NONE, pending);
     }
 
-    FetchDataInfo endingBeforeUnprepared() {
-        return new FetchDataInfo(records, firstEntryIncomplete, abortedTransactions, Cut.BEFORE_UNPREPARED, null);
+    FetchDataInfo withCut(Cut reason) {
+        return new FetchDataInfo(records, firstEntryIncomplete, abortedTransactions, reason, null);
     }
 
     /** Whether waiting would not make the read longer. */

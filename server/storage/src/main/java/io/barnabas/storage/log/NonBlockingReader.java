@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileRecords;
+import io.barnabas.storage.log.FetchDataInfo.Cut;
 import io.barnabas.storage.log.index.AbortedTxn;
 import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.segment.CachedRange;
@@ -60,6 +61,20 @@ final class NonBlockingReader {
     }
 
     FetchDataInfo read(long offset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
+        FetchDataInfo read = readOrPrepare(offset, maxBytes, isolation, minOneMessage, prepareBytes);
+        int bytes = read.records().sizeInBytes();
+        // A throttled follower reads with a limit of 0, and must wait.
+        boolean isFull = bytes > 0 && !read.endsEarly() && (bytes >= maxBytes || hasLaterSegment(offset, isolation));
+        return isFull ? read.withCut(Cut.FULL) : read;
+    }
+
+    private boolean hasLaterSegment(long offset, FetchIsolation isolation) {
+        LogSegment next = local.segments().higher(offset);
+        return next != null && next.baseOffset() < offsets.knownLimit(isolation).messageOffset();
+    }
+
+    private FetchDataInfo readOrPrepare(
+            long offset, int maxBytes, FetchIsolation isolation, boolean minOneMessage, int prepareBytes) {
         offsets.throwIfBelowStart(offset);
         int layout = offsets.layout();
         try {
@@ -135,7 +150,7 @@ final class NonBlockingReader {
             return null;
         }
         boolean isCut = limitBytes < maxBytes && read.records().sizeInBytes() >= limitBytes && !read.endsEarly();
-        return isCut ? read.endingBeforeUnprepared() : read;
+        return isCut ? read.withCut(Cut.BEFORE_UNPREPARED) : read;
     }
 
     /** Adds the records that follow a preparation in its segment, up to the byte limit, and reads ahead. */
@@ -166,12 +181,12 @@ final class NonBlockingReader {
                 // A reader that waited for all records of a growing log would never get any.
                 if (isEnough || part.hasReachedLimit()) {
                     readAhead(part, mayPrepare ? maxBytes : 0);
-                    return isEnough ? read.endingBeforeUnprepared() : read;
+                    return isEnough ? read.withCut(Cut.BEFORE_UNPREPARED) : read;
                 }
                 return prepare(next, isolation, mayPrepare ? restBytes : 0, false);
             }
             if (!following.isDivisible()) {
-                return read.endingBeforeUnprepared();
+                return read.withCut(Cut.BEFORE_UNPREPARED);
             }
             FetchDataInfo joined = join(read, range, following.read(next, restBytes, false, local.emptyBatches()));
             if (joined == read) {

@@ -105,6 +105,34 @@ class NonBlockingReaderTest {
     }
 
     @Test
+    void shouldSayThatWaitingAddsNothingToAReadAtItsByteLimit() {
+        append(10, 1_000);
+
+        for (int i = 0; i < 2; i++) {
+            assertTrue(readWhenReady(0, 5_000, HIGH_WATERMARK).endsEarly());
+            assertTrue(log.tryRead(0, 500, HIGH_WATERMARK, false, ALL).endsEarly(), "the first batch does not fit");
+            assertFalse(readWhenReady(7, 5_000, HIGH_WATERMARK).endsEarly());
+            assertFalse(log.tryRead(0, 0, LOG_END, false, ALL).endsEarly(), "a throttled follower");
+            age();
+        }
+    }
+
+    @Test
+    void shouldSayThatWaitingAddsNothingToAReadBeforeAnotherVisibleSegment() {
+        // Given two segments
+        log.updateConfig(LogConfig.of(Map.of("segment.bytes", "1500")));
+        append(2, 1_000);
+
+        // When only followers may read the second
+        log.updateHighWatermark(1);
+
+        // Then
+        assertTrue(readWhenReady(0, 5_000, LOG_END).endsEarly());
+        assertFalse(readWhenReady(1, 5_000, LOG_END).endsEarly());
+        assertFalse(readWhenReady(0, 5_000, HIGH_WATERMARK).endsEarly());
+    }
+
+    @Test
     void shouldEndAPreparationWhoseAssertionFails() {
         // Given
         append(3, 10);

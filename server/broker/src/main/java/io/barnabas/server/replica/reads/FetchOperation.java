@@ -189,8 +189,8 @@ public abstract class FetchOperation {
     }
 
     /**
-     * Whether to respond at once. That is so if the fetcher does not want to wait, has no partition to wait for, gets enough bytes, or must
-     * learn of an error or a diverging log.
+     * Whether to respond at once. That is so if the fetcher does not want to wait, has no partition to wait for, gets enough bytes, has a
+     * backlog that the response cannot take, or must learn of an error or a diverging log.
      */
     private boolean isWorthResponding(PartitionRead[] reads) {
         if (params.maxWaitMs() <= 0 || (reads.length == 0 && !subscription.hasIdle())) {
