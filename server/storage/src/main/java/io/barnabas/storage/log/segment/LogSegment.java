@@ -51,6 +51,11 @@ public final class LogSegment {
     /** The largest time stamp with its offset; null until it has been read from the time index. */
     private volatile @Nullable TimeIndexEntry maxTimestampSoFar;
 
+    private volatile @Nullable Unindexed unindexed;
+
+    /** The result of {@link #unindexedTimestamp} while the segment has this size. */
+    private record Unindexed(int segmentBytes, long timestamp) {}
+
     LogSegment(Path directory, long baseOffset, SegmentConfig config, LogFile log, String mark) {
         this.log = log;
         this.baseOffset = baseOffset;
@@ -306,12 +311,37 @@ public final class LogSegment {
     public long largestTimestamp() throws IOException {
         long timestamp = maxTimestampSoFar().timestamp();
         if (timestamp < 0) {
-            FileBatchCursor cursor = batches(0);
-            while (BatchSearch.tryNext(cursor)) {
-                timestamp = Math.max(timestamp, cursor.header().maxTimestamp());
-            }
+            timestamp = unindexedTimestamp();
         }
         return timestamp >= 0 ? timestamp : lastModified();
+    }
+
+    /**
+     * The largest time stamp of a segment with an empty time index, or -1. Such an index is right for the records of Kafka 0.9 and before.
+     * Callers hold the log's lock, so all batches are read only if one at either end shows that they were emptied, or the index damaged.
+     */
+    private long unindexedTimestamp() throws IOException {
+        int size = size();
+        Unindexed known = unindexed;
+        if (known == null || known.segmentBytes() != size) {
+            OffsetPosition last = offsetIndex.lastEntry();
+            boolean hasNone = last != null
+                    && firstBatchTimestamp() < 0
+                    && search.confirms(last)
+                    && largestTimestampFrom(last.position()) < 0;
+            known = new Unindexed(size, hasNone ? RecordBatch.NO_TIMESTAMP : largestTimestampFrom(0));
+            unindexed = known;
+        }
+        return known.timestamp();
+    }
+
+    private long largestTimestampFrom(int position) throws IOException {
+        long timestamp = RecordBatch.NO_TIMESTAMP;
+        FileBatchCursor cursor = batches(Math.max(0, position));
+        while (BatchSearch.tryNext(cursor)) {
+            timestamp = Math.max(timestamp, cursor.header().maxTimestamp());
+        }
+        return timestamp;
     }
 
     public long lastModified() throws IOException {
@@ -401,6 +431,7 @@ public final class LogSegment {
     public int truncateTo(long offset) throws IOException {
         recentBatches = null;
         FileBatchCursor batch = translateOffset(offset);
+        TimeIndexEntry before = maxTimestampSoFar;
         offsetIndex.truncateTo(offset);
         timeIndex.truncateTo(offset);
         txnIndex.truncateTo(offset);
@@ -414,7 +445,11 @@ public final class LogSegment {
             rollingBasedTimestamp = -1L;
         }
         bytesSinceLastIndexEntry = 0;
-        maxTimestampSoFar = new SegmentScan(this).maxTimestamp();
+        unindexed = null;
+        // The scan begins at the last entry of the time index, so it would read all records without time stamps.
+        maxTimestampSoFar = before != null && before.timestamp() < 0 && unindexedTimestamp() < 0
+                ? before
+                : new SegmentScan(this).maxTimestamp();
         prepareForAppends();
         return dropped;
     }
