@@ -17,10 +17,12 @@ import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.EmptiedBatch;
 import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.file.PageCache;
 import io.barnabas.storage.log.index.AbortedTxn;
+import io.barnabas.storage.log.segment.CachedRange;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -390,12 +392,16 @@ class NonBlockingReaderTest {
     void shouldServeRecordsWhoseIndexIsDeletedAfterTheLookup() throws IOException {
         append(30, 1_000);
         LogFixture.inNewSegment(log, Map.of(), () -> append(1, 10));
-        readWhenReady(10, 1, HIGH_WATERMARK);
-        age();
+        LogSegment segment = log.logSegments().get(0);
+        FileRecords found =
+                (FileRecords) log.read(10, 10_000, HIGH_WATERMARK, true).records();
+        int position = segment.positionOf(15);
 
-        Files.delete(log.logSegments().get(0).offsetIndex().file());
+        Files.delete(segment.offsetIndex().file());
+        CachedRange range = new CachedRange(segment, found, 30);
 
-        assertLikeBlockingRead(10, 10_000, readWhenReady(10, 10_000, HIGH_WATERMARK));
+        assertEquals(10_000, range.read(10, 10_000, true).records().sizeInBytes());
+        assertEquals(position, range.read(15, 10_000, true).position());
     }
 
     @Test

@@ -54,9 +54,6 @@ abstract class IndexFile {
     @SuppressWarnings("NullAway.Init") // set with the entries, when they are loaded
     private volatile Run tail;
 
-    private volatile @Nullable Run recent;
-    /** Counts removals of entries. A concurrent reader must discard its result if this has changed. */
-    private volatile int truncations;
     /** How many entries the file holds; touched by the writer only. */
     @GuardedBy("this")
     private int written;
@@ -211,8 +208,6 @@ abstract class IndexFile {
         if (count >= before) {
             return;
         }
-        truncations++;
-        recent = null;
         if (count < tail.firstEntry() || (count == tail.firstEntry() && count > 0)) {
             reset(count, lastInFile(count));
             // Otherwise old entries after the end would look valid when the file is opened again.
@@ -293,19 +288,9 @@ abstract class IndexFile {
         if (inFile == 0) {
             return null;
         }
-        Run cached = recent;
-        if (cached == null || !covers(cached, inFile, target)) {
-            int before = truncations;
-            cached = readBlock(inFile, target);
-            keep(cached, before);
-        }
-        return search(cached, cached.count(), target);
-    }
-
-    private synchronized void keep(Run read, int truncationsBefore) {
-        if (truncations == truncationsBefore) {
-            recent = read;
-        }
+        // The block is not kept: old segments are many, and each of their reads prepares many records.
+        Run block = readBlock(inFile, target);
+        return search(block, block.count(), target);
     }
 
     /** Entry number {@code n}, or null if there are not so many. */
@@ -318,10 +303,6 @@ abstract class IndexFile {
         if (n >= young.firstEntry()) {
             return new Slot(n, young.bytes(), (n - young.firstEntry()) * entrySize);
         }
-        Run cached = recent;
-        if (cached != null && n >= cached.firstEntry() && n < cached.firstEntry() + cached.count()) {
-            return new Slot(n, cached.bytes(), (n - cached.firstEntry()) * entrySize);
-        }
         try (FileChannel channel = openForReading()) {
             return new Slot(n, read(channel, n, 1), 0);
         }
@@ -329,12 +310,6 @@ abstract class IndexFile {
 
     /** An entry: its number, and where its bytes start. */
     record Slot(int number, ByteBuffer bytes, int position) {}
-
-    private boolean covers(Run run, int inFile, long target) {
-        int last = (run.count() - 1) * entrySize;
-        return key(run.bytes(), 0) <= target
-                && (target <= key(run.bytes(), last) || run.firstEntry() + run.count() >= inFile);
-    }
 
     private @Nullable Slot search(Run run, int count, long target) {
         int low = 0;
@@ -428,7 +403,6 @@ abstract class IndexFile {
     /** Continues behind this many written entries, of which the last ones are in the buffer. */
     @GuardedBy("this")
     private void reset(int count, ByteBuffer last) {
-        recent = null;
         written = count;
         tail = new Run(count - last.capacity() / entrySize, 0, last);
         entries = count;

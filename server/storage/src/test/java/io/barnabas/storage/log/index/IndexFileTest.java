@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
@@ -77,6 +78,22 @@ class IndexFileTest {
                 assertEquals(expected, tested.lookup(wanted), what);
             }
         }
+    }
+
+    @Test
+    void shouldKeepNoEntriesOfARolledSegmentAfterALookup() throws IOException {
+        // Given
+        for (int i = 1; i <= 3; i++) {
+            index.append(50L + i, i);
+        }
+        index.trimToValidSize();
+        assertEquals(new OffsetPosition(51L, 1), index.lookup(51));
+
+        // When
+        Files.delete(index.file());
+
+        // Then
+        assertThrows(NoSuchFileException.class, () -> index.lookup(51));
     }
 
     @Test
