@@ -14,6 +14,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs clusters under all kinds of faults. -Dsimulation.seeds sets the number of runs. */
 class SimulationTest {
@@ -100,6 +102,19 @@ class SimulationTest {
                     };
                     assertTrue(new Scenario(seed, hooks, false).play().events() > 0);
                 })));
+    }
+
+    /** Followers are then woken by the high watermark, and by a backlog below their minimum of bytes. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    @Tag("thorough")
+    void shouldKeepItsPromisesWithTunedFollowers(long seed) {
+        Hooks hooks = new Simulate.Settings(Map.of(
+                "replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector",
+                "replica.fetch.min.bytes", "2000",
+                "replica.fetch.max.bytes", "1000",
+                "replica.fetch.wait.max.ms", "20"));
+        assertTrue(new Scenario(seed, hooks, false).play().events() > 0);
     }
 
     @Test

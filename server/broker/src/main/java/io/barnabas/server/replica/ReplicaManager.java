@@ -165,19 +165,24 @@ public final class ReplicaManager {
                 peers.fetchers(),
                 awaitedFollowers,
                 damaged,
-                tp -> host(new Partition(tp, config.brokerId(), lagTimeMaxMs, nowMs, this::isAlive), networkThreads));
+                tp -> host(
+                        new Partition(tp, config.brokerId(), lagTimeMaxMs, nowMs, this::isAlive),
+                        networkThreads,
+                        config));
         this.stopper = new ReplicaStopper(config.brokerId(), partitions, logs, delayed, peers.fetchers());
     }
 
-    private HostedPartition host(Partition partition, Executor networkThreads) {
+    private HostedPartition host(Partition partition, Executor networkThreads, ReplicaManagerConfig config) {
         String topic = partition.topicPartition().topic();
-        return new HostedPartition(
+        HostedPartition hosted = new HostedPartition(
                 partition,
                 new PartitionOwner(networkThreads, time::nanoseconds, partition::log),
                 partitions.trafficOf(topic, traffic),
                 partitionListeners.get(topic),
                 producerMemory,
                 refusedFirstBatches);
+        hosted.setFollowersServeConsumers(config.rackAwareReads());
+        return hosted;
     }
 
     /** The heap of this broker's coordinators, which they share with its producers. */

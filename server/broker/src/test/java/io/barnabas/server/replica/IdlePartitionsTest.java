@@ -25,6 +25,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fetch sessions visit only the partitions that have changed, and miss no change. Broker 0 leads, broker 1 follows. */
 class IdlePartitionsTest {
@@ -32,9 +34,9 @@ class IdlePartitionsTest {
     private static final List<Integer> ALONE = List.of(0);
     private static final List<Integer> BOTH = List.of(0, 1);
 
-    private final ReplicaFixture broker = new ReplicaFixture();
+    private ReplicaFixture broker = new ReplicaFixture();
     private final FetchSessions sessions = new FetchSessions(
-            new FetchSessionCache(2, new Random(1)::nextInt), broker.manager::topicName, () -> broker.nowMs);
+            new FetchSessionCache(2, new Random(1)::nextInt), id -> broker.manager.topicName(id), () -> broker.nowMs);
     private int partitionEpoch;
 
     @Test
@@ -66,6 +68,31 @@ class IdlePartitionsTest {
         assertEquals(List.of(), follower.fetch());
         assertEquals(List.of(), consumer.fetch());
         assertEquals(whenIdleAgain, visits(0, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldWakeFollowersForAHighWatermarkOnlyIfTheyServeConsumers(boolean rackAwareReads) {
+        // Given two followers with a new record
+        broker = new ReplicaFixture(rackAwareReads);
+        lead(List.of(0, 1, 2), List.of(0, 1, 2), 0);
+        List<SessionFetcher> followers = List.of(follower(0), new SessionFetcher(broker, sessions, 2, 0).catchUp());
+        broker.produce(1, 0);
+        followers.forEach(SessionFetcher::fetch);
+
+        // When the first one waits, and the second one's fetch commits the record
+        followers.forEach(SessionFetcher::send);
+        broker.loop.run();
+
+        // Then
+        for (SessionFetcher follower : followers) {
+            assertEquals(rackAwareReads ? 1 : 0, follower.notified.get(0).highWatermark());
+            if (rackAwareReads) {
+                follower.send();
+                broker.loop.run();
+            }
+            assertNull(follower.response, "the next fetch waits");
+        }
     }
 
     @Test

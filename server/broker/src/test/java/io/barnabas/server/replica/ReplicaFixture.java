@@ -49,17 +49,25 @@ public final class ReplicaFixture {
     final ReplicationQuotaManager leaderQuota = new ReplicationQuotaManager(11, 1_000, () -> nowMs);
     final ReplicationQuotaManager alterLogDirsQuota = new ReplicationQuotaManager(11, 1_000, () -> nowMs);
     public final Metrics metrics = new Metrics();
-    public final ReplicaManager manager = new ReplicaManager(
-            new ReplicaManagerConfig(0, 30_000, true, 900_000, HeapShare.fixed(STATE_BYTES)),
-            logs,
-            metadataCache,
-            new RequestTimer(loop),
-            new ReplicaPeers(() -> brokerEpoch, peers, peers, leaderQuota, alterLogDirsQuota),
-            Runnable::run,
-            new Clock(),
-            metrics);
+    public final ReplicaManager manager;
 
     private final ManualLoop timer = new ManualLoop();
+
+    public ReplicaFixture() {
+        this(true);
+    }
+
+    ReplicaFixture(boolean rackAwareReads) {
+        manager = new ReplicaManager(
+                new ReplicaManagerConfig(0, 30_000, rackAwareReads, 900_000, HeapShare.fixed(STATE_BYTES)),
+                logs,
+                metadataCache,
+                new RequestTimer(loop),
+                new ReplicaPeers(() -> brokerEpoch, peers, peers, leaderQuota, alterLogDirsQuota),
+                Runnable::run,
+                new Clock(),
+                metrics);
+    }
 
     private final class Clock implements Time {
         @Override

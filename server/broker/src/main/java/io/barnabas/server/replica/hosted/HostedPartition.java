@@ -39,6 +39,7 @@ public final class HostedPartition implements OwnedPartition {
     private final List<AppendCheck> checks;
     private final Map<Integer, FollowerFetch> waitingFollowerFetches = new ConcurrentHashMap<>(2);
     private long producerBytes;
+    private boolean followersServeConsumers;
 
     @GuardedBy("this")
     private int fences;
@@ -238,6 +239,11 @@ public final class HostedPartition implements OwnedPartition {
         }
     }
 
+    /** Sets whether a new high watermark wakes the fetches of followers too. Call it before the first role. */
+    public void setFollowersServeConsumers(boolean serve) {
+        followersServeConsumers = serve;
+    }
+
     /** Wakes the waiting fetches of followers after the log has grown. */
     void onLogEnd() {
         assert owner.isCurrent();
@@ -288,6 +294,9 @@ public final class HostedPartition implements OwnedPartition {
         assert owner.isCurrent();
         produceWaits.onChange();
         visibleWaits.onChange();
+        if (followersServeConsumers) {
+            logEndWaits.onChange();
+        }
         if (listener != null) {
             listener.onHighWatermark(this);
         }

@@ -119,7 +119,7 @@ public abstract class FetchOperation {
             WaitCounter counter,
             AwaitedFollowers awaitedFollowers,
             RequestTimer timer) {
-        Wait wait = nextWait(reads);
+        Wait wait = nextWait(reader, reads);
         if (wait == null) {
             respond(reader, reads);
         } else {
@@ -134,7 +134,7 @@ public abstract class FetchOperation {
     }
 
     /** Returns null if the response is due. */
-    private @Nullable Wait nextWait(PartitionRead[] reads) {
+    private @Nullable Wait nextWait(ReplicaReader reader, PartitionRead[] reads) {
         boolean hasPending = false;
         boolean hasNew = false;
         boolean isEmpty = true;
@@ -147,7 +147,7 @@ public abstract class FetchOperation {
         if (hasNew && !hasHad(Wait.HAND_OVER)) {
             return Wait.HAND_OVER;
         }
-        if (!hasHad(Wait.MIN_BYTES) && !isWorthResponding(reads)) {
+        if (!hasHad(Wait.MIN_BYTES) && !isWorthResponding(reader, reads)) {
             return Wait.MIN_BYTES;
         }
         return hasPending && isEmpty && !params.isFromFollower() && !hasHad(Wait.DISK) && !isAbandoned()
@@ -192,16 +192,16 @@ public abstract class FetchOperation {
      * Whether to respond at once. That is so if the fetcher does not want to wait, has no partition to wait for, gets enough bytes, has a
      * backlog that the response cannot take, or must learn of an error or a diverging log.
      */
-    private boolean isWorthResponding(PartitionRead[] reads) {
+    private boolean isWorthResponding(ReplicaReader reader, PartitionRead[] reads) {
         if (params.maxWaitMs() <= 0 || (reads.length == 0 && !subscription.hasIdle())) {
             return true;
         }
         long bytes = 0;
-        for (PartitionRead read : reads) {
-            if (read.isUrgent()) {
+        for (int i = 0; i < reads.length; i++) {
+            if (reader.isUrgent(wanted.get(i), reads[i])) {
                 return true;
             }
-            bytes += read.sizeInBytes();
+            bytes += reads[i].sizeInBytes();
         }
         return bytes >= params.minBytes();
     }

@@ -79,9 +79,14 @@ public final class FetchPartition implements ReadPosition {
         return news;
     }
 
+    /** Whether the last response had a lower high watermark. Never without a session, because each fetch would end at once. */
+    boolean knowsOlderHighWatermark(long highWatermark) {
+        return sentHighWatermark >= 0 && sentHighWatermark < highWatermark;
+    }
+
     /**
      * Whether the fetcher has all records that it may see, and has been told the offsets of this read. A follower must
-     * also know that its records are committed, because the high watermark does not notify followers.
+     * also know that its records are committed, because the high watermark may not notify followers.
      */
     boolean isUpToDate(PartitionRead read) {
         return read instanceof PartitionRead.Found found

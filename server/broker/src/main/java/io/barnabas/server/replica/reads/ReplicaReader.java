@@ -110,7 +110,19 @@ public final class ReplicaReader {
         if (read.pending() != null) {
             return NOT_READY;
         }
-        return read.isUrgent() ? Integer.MAX_VALUE : read.sizeInBytes();
+        return isUrgent(position, read) ? Integer.MAX_VALUE : read.sizeInBytes();
+    }
+
+    /**
+     * Whether the fetcher should get this result at once. A follower's consumers see no record before it has learnt the high watermark.
+     * That costs a second fetch for each append to a quiet partition, so other followers learn it with their next records.
+     */
+    boolean isUrgent(FetchPartition position, PartitionRead read) {
+        return read.isUrgent()
+                || (rackAware
+                        && position.replicaId() >= 0
+                        && read instanceof Found found
+                        && position.knowsOlderHighWatermark(found.info().highWatermark()));
     }
 
     private boolean hasRecords(@Nullable HostedPartition hosted, FetchPartition position) {
