@@ -87,7 +87,7 @@ public final class FollowerLog {
         if (records.sizeInBytes() > 0) {
             maybeStartEarlier(log, records);
             try {
-                log.appendAsFollower(records);
+                log.appendAsFollower(records, leaderHighWatermark);
             } catch (ApiException e) {
                 if (log.isFull()) {
                     // Deleting the records below the leader's log start offset may free disk space.

@@ -192,7 +192,7 @@ public final class InMemoryLog extends FakePartitionLog {
     }
 
     @Override
-    public LogAppendInfo appendAsFollower(MemoryRecords records) {
+    public LogAppendInfo appendAsFollower(MemoryRecords records, long leaderHighWatermark) {
         if (failure != null) {
             throw failure;
         }

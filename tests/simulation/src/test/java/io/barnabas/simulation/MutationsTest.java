@@ -148,9 +148,9 @@ class MutationsTest {
             }
 
             @Override
-            public LogAppendInfo appendAsFollower(MemoryRecords records) {
+            public LogAppendInfo appendAsFollower(MemoryRecords records, long leaderHighWatermark) {
                 follows = true;
-                return log.appendAsFollower(records);
+                return log.appendAsFollower(records, leaderHighWatermark);
             }
 
             @Override

@@ -62,7 +62,7 @@ final class FakeLog extends FakePartitionLog {
     }
 
     @Override
-    public LogAppendInfo appendAsFollower(MemoryRecords records) {
+    public LogAppendInfo appendAsFollower(MemoryRecords records, long leaderHighWatermark) {
         throw new UnsupportedOperationException();
     }
 

@@ -166,7 +166,7 @@ final class LogAppender {
         }
         RuntimeException failure = null;
         try {
-            append(group.records(), group.firstOffset(), group.nextOffset() - 1, group.maxTimestamp());
+            append(group.records(), group.firstOffset(), group.nextOffset() - 1, group.maxTimestamp(), 0);
         } catch (IOException e) {
             failure = local.failed("Error while appending records to " + local.topicPartition(), e);
         } catch (RuntimeException | Error e) {
@@ -192,7 +192,7 @@ final class LogAppender {
                 false);
     }
 
-    LogAppendInfo appendAsFollower(MemoryRecords records) {
+    LogAppendInfo appendAsFollower(MemoryRecords records, long leaderHighWatermark) {
         lock.lock();
         try {
             local.throwIfClosed();
@@ -215,14 +215,14 @@ final class LogAppender {
             }
             if (validBytes > local.config().segmentBytes()) {
                 throwIfFull(validBytes, local.context().mayUseReserve());
-                appendOneByOne(records);
+                appendOneByOne(records, leaderHighWatermark);
             } else if (validBytes > 0) {
                 throwIfFull(validBytes, local.context().mayUseReserve());
                 // The byte limit of a fetch may have cut the last batch.
                 MemoryRecords whole = validBytes == records.sizeInBytes()
                         ? records
                         : new MemoryRecords(records.buffer().slice(0, validBytes));
-                append(List.of(whole), firstOffset, nextOffset - 1, maxTimestamp);
+                append(List.of(whole), firstOffset, nextOffset - 1, maxTimestamp, leaderHighWatermark);
             }
             return new LogAppendInfo(
                     firstOffset,
@@ -245,11 +245,11 @@ final class LogAppender {
      * Appends each batch with a write of its own. The leader may have written its log with a larger segment.bytes. Then the fetched
      * records, or even one batch, can exceed the current limit.
      */
-    private void appendOneByOne(MemoryRecords records) throws IOException {
+    private void appendOneByOne(MemoryRecords records, long firstNewOffset) throws IOException {
         int position = 0;
         for (RecordBatch batch : records.batches()) {
             MemoryRecords alone = new MemoryRecords(records.buffer().slice(position, batch.sizeInBytes()));
-            append(List.of(alone), batch.baseOffset(), batch.lastOffset(), batch.maxTimestamp());
+            append(List.of(alone), batch.baseOffset(), batch.lastOffset(), batch.maxTimestamp(), firstNewOffset);
             position += batch.sizeInBytes();
         }
     }
@@ -268,7 +268,9 @@ final class LogAppender {
         local.context().scheduler().execute(() -> flush.flush(flushTo));
     }
 
-    private void append(List<MemoryRecords> records, long firstOffset, long lastOffset, long maxTimestamp)
+    /** @param firstNewOffset the first offset that a producer has just sent; below it, a follower only catches up */
+    private void append(
+            List<MemoryRecords> records, long firstOffset, long lastOffset, long maxTimestamp, long firstNewOffset)
             throws IOException {
         local.throwIfKeyIsMissing();
         long beginNs = local.context().time().nanoseconds();
@@ -285,9 +287,13 @@ final class LogAppender {
         LogSegment active = local.segments().last();
         active.beforeAppend(local.logEndOffset(), beginNs);
         writeWithEpochs(records, lastOffset);
+        long nowMs = local.context().time().milliseconds();
         for (MemoryRecords each : records) {
             for (RecordBatch batch : each.batches()) {
                 producers.replay(batch, active);
+                if (batch.lastOffset() >= firstNewOffset) {
+                    producers.manager().onSent(batch, nowMs);
+                }
             }
         }
         offsets.updateFirstUnstableOffset();

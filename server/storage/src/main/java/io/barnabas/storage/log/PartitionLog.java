@@ -60,9 +60,15 @@ public interface PartitionLog {
     /**
      * Appends batches as a leader sent them, offsets and epochs included.
      *
+     * @param leaderHighWatermark the batches from this offset on show that their producers are active
      * @throws io.barnabas.common.protocol.ApiException CORRUPT_MESSAGE if a batch is damaged or its offsets are out of order
      */
-    LogAppendInfo appendAsFollower(MemoryRecords records);
+    LogAppendInfo appendAsFollower(MemoryRecords records, long leaderHighWatermark);
+
+    /** Appends batches from another log that may be of any age. */
+    default LogAppendInfo appendAsFollower(MemoryRecords records) {
+        return appendAsFollower(records, Long.MAX_VALUE);
+    }
 
     /**
      * Deletes the records from an offset on, with their producer state and leader epochs. Always deletes leader epochs without records.

@@ -239,8 +239,8 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
     }
 
     @Override
-    public LogAppendInfo appendAsFollower(MemoryRecords records) {
-        return appender.appendAsFollower(records);
+    public LogAppendInfo appendAsFollower(MemoryRecords records, long leaderHighWatermark) {
+        return appender.appendAsFollower(records, leaderHighWatermark);
     }
 
     @Override

@@ -40,6 +40,8 @@ public final class ProducerStateEntry {
 
     /** Whether a marker has dropped the batches. In transaction version 2 each does, and the next transaction brings them back. */
     private boolean hasLostBatches;
+    /** Whether it has sent a batch with an old timestamp since the last check for expiry. A time would take 8 more bytes. */
+    private boolean hasSentOldRecords;
 
     private int coordinatorEpoch;
     private long lastTimestamp;
@@ -106,6 +108,15 @@ public final class ProducerStateEntry {
 
     void setLastTimestamp(long timestamp) {
         lastTimestamp = timestamp;
+        hasSentOldRecords = false;
+    }
+
+    void onOldRecordsSent() {
+        hasSentOldRecords = true;
+    }
+
+    boolean hasSentOldRecords() {
+        return hasSentOldRecords;
     }
 
     /** The first offset of the open transaction, if there is one. */

@@ -188,6 +188,18 @@ public final class ProducerStateManager {
         return Optional.empty();
     }
 
+    /**
+     * Records that a replayed batch has just come from its producer. Producers expire by their timestamps. So Apache forgets one that sends
+     * old records at each check, and stores its next retry twice. A transaction keeps its producer, and its marker has the broker's time.
+     */
+    public void onSent(RecordBatch batch, long nowMs) {
+        if (batch.hasProducerId()
+                && !batch.isTransactional()
+                && batch.maxTimestamp() < nowMs - producerIdExpirationMs.getAsInt() / 2) {
+            producers.update(batch.producerId(), ProducerStateEntry::onOldRecordsSent);
+        }
+    }
+
     private void replayData(RecordBatch batch) {
         BatchMetadata added = new BatchMetadata(
                 batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp());
@@ -249,11 +261,11 @@ public final class ProducerStateManager {
     public void removeExpiredProducers(long nowMs, long expiryTimeMs) {
         List<ProducerStateEntry> entries = producers.all();
         for (ProducerStateEntry entry : entries) {
-            if (isExpired(entry, expiryTimeMs)) {
-                expired.add(entry);
-            } else if (entry.lastTimestamp() > nowMs + producerIdExpirationMs.getAsInt()) {
-                // Clients choose the timestamps. With Apache, such a producer takes heap for ever.
+            // Clients choose the timestamps. With Apache, a producer with one in the future takes heap for ever.
+            if (entry.hasSentOldRecords() || entry.lastTimestamp() > nowMs + producerIdExpirationMs.getAsInt()) {
                 entry.setLastTimestamp(nowMs);
+            } else if (isExpired(entry, expiryTimeMs)) {
+                expired.add(entry);
             }
         }
         if (entries.removeIf(entry -> isExpired(entry, expiryTimeMs))) {

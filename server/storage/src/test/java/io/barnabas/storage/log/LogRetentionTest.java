@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,35 @@ class LogRetentionTest extends FiveSegments {
 
         // Then
         assertEquals(5, log.activeProducers().size());
+    }
+
+    @Test
+    void shouldKeepAProducerOfOldRecordsForTheExpirationTime() {
+        // Given
+        log.appendAsLeader(LogFixture.idempotent(8, 0, 1, 12_345), 5);
+
+        // When
+        log.removeExpiredProducers();
+        fixture.now += TimeUnit.HOURS.toMillis(23);
+        log.removeExpiredProducers();
+
+        // Then
+        assertTrue(log.appendAsLeader(LogFixture.idempotent(8, 0, 1, 12_345), 5).duplicate());
+        fixture.now += TimeUnit.HOURS.toMillis(1);
+        log.removeExpiredProducers();
+        assertEquals(0, log.activeProducers().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 6", "6, 5"})
+    void shouldKeepAProducerOfOldRecordsOnAFollowerUnlessItCatchesUp(long leaderHighWatermark, int producers) {
+        MemoryRecords old = LogFixture.idempotent(8, 0, 1, 12_345);
+        old.buffer().putLong(0, 5);
+
+        log.appendAsFollower(old, leaderHighWatermark);
+        log.removeExpiredProducers();
+
+        assertEquals(producers, log.activeProducers().size());
     }
 
     @Test

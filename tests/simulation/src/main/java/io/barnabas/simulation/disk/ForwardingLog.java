@@ -43,8 +43,8 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
-    public LogAppendInfo appendAsFollower(MemoryRecords records) {
-        return log.appendAsFollower(records);
+    public LogAppendInfo appendAsFollower(MemoryRecords records, long leaderHighWatermark) {
+        return log.appendAsFollower(records, leaderHighWatermark);
     }
 
     @Override

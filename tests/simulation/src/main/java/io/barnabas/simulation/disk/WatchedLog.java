@@ -62,10 +62,10 @@ public final class WatchedLog extends ForwardingLog {
     }
 
     @Override
-    public LogAppendInfo appendAsFollower(MemoryRecords records) {
+    public LogAppendInfo appendAsFollower(MemoryRecords records, long leaderHighWatermark) {
         disk.throwIfAppendFails(real.topicPartition(), records);
         files.onCopy(records);
-        return real.appendAsFollower(records);
+        return real.appendAsFollower(records, leaderHighWatermark);
     }
 
     @Override
