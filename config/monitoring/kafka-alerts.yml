@@ -192,6 +192,16 @@ groups:
             ZooKeeper's data was restored or rebuilt, and the disks fill up until you confirm the topics' settings
             (docs/backup.md). For the steps: bin/kafka-doctor.sh --bootstrap-server HOST:9092
 
+      - alert: KafkaRetentionWaitsForClock
+        expr: kafka_log_logmanager_retentionwaitsforclock > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} is ahead of ZooKeeper's"
+          description: >-
+            Records expire by ZooKeeper's time, so they may stay longer and fill the disks. Correct the wrong clock
+            (docs/guarantees.md). For the difference: bin/kafka-doctor.sh --bootstrap-server HOST:9092
+
       - alert: KafkaAuditLinesLost
         expr: increase(kafka_server_auditlog_lostlines_total{file!="refusals.log"}[10m]) > 0
         labels: {severity: warning}

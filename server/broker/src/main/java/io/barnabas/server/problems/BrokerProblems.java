@@ -95,6 +95,8 @@ public final class BrokerProblems {
         metrics.gauge(
                 MetricName.of("kafka.log", "LogManager", "UnconfirmedLogCount"),
                 () -> (isRestored.getAsBoolean() ? logs.allLogs() : unconfirmedLogs()).size());
+        metrics.gauge(MetricName.of("kafka.log", "LogManager", "RetentionWaitsForClock"), () -> wrongClock()
+                .count());
     }
 
     /** The problems now, the causes of others first. */

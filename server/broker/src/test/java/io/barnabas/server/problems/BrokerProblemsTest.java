@@ -127,8 +127,12 @@ class BrokerProblemsTest {
 
     @Test
     void shouldReportAClockThatIsAhead() {
+        Gauge gauge = (Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "RetentionWaitsForClock"));
+        assertEquals(0, gauge.value());
+
         time.setAhead(400, TimeUnit.DAYS);
 
+        assertEquals(1, gauge.value());
         assertEquals(List.of("Retention waits for the clock"), titles());
         assertEquals(
                 "The clock is 400 days ahead of ZooKeeper's.",
