@@ -214,13 +214,29 @@ public final class BrokerProblems {
                         + " Start a replica that has the records. Or stop the broker, and put the segment back. Or give"
                         + " the records up with kafka-delete-records.sh. See \"Missing files\" in docs/storage.md.");
         replicas.forEachHosted((tp, hosted) -> {
-            if (hosted.partition().log() != null
-                    && logs.getLog(tp).filter(UnifiedLog::hasGaps).isPresent()) {
+            UnifiedLog log = logs.getLog(tp).orElse(null);
+            if (hosted.partition().log() != null && log != null && log.hasGaps()) {
                 boolean leads = hosted.partition().state() instanceof Leader;
                 add(problem.setOutage(problem.outage() || leads), tp.topic(), tp + " has a gap.");
+                if (leads && problem.commands().isEmpty() && log.repair().lacksOnlyStart()) {
+                    problem.setCommands(givingUpStart(log));
+                }
             }
         });
         return problem;
+    }
+
+    /** The commands that end a leader's wait for a replica with its oldest records. */
+    private static List<String> givingUpStart(UnifiedLog log) {
+        TopicPartition tp = log.topicPartition();
+        long last = log.repair().lastOffsetOfMissingStart();
+        return List.of(
+                "# An empty follower cannot copy past the gap, so writes with acks=all may wait too. To end that now:",
+                "# Delete the offsets " + log.logStartOffset() + " to " + last + " of " + tp
+                        + " for good, even if a stopped replica or the tier has them",
+                "echo '{\"partitions\":[{\"topic\":\"" + tp.topic() + "\",\"partition\":" + tp.partition()
+                        + ",\"offset\":" + (last + 1) + "}]}' > offsets.json",
+                "bin/kafka-delete-records.sh --bootstrap-server HOST:PORT --offset-json-file offsets.json");
     }
 
     private DescribedProblem withheldLogs() {

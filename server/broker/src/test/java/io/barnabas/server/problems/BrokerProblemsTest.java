@@ -1,6 +1,7 @@
 package io.barnabas.server.problems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualLoop;
 import io.barnabas.common.ManualTime;
@@ -22,6 +23,7 @@ import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.manager.LogManagers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +77,27 @@ class BrokerProblemsTest {
 
         update("orders");
         assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldGiveTheCommandThatEndsALeadersWaitForItsOldestRecords() throws IOException {
+        // Given
+        logs.updateTopicConfig("orders", Map.of("segment.bytes", "100"));
+        log.appendAsLeader(Batches.of("next"), 0);
+        broker.lead(List.of(0), 0);
+
+        // When
+        log.logSegments().get(0).closeUntilUse();
+        Files.delete(log.logSegments().get(0).logFile());
+        log.repair().check();
+
+        // Then
+        String commands =
+                String.join("\n", problems.describe().problems().get(0).commands());
+        assertTrue(commands.contains("Delete the offsets 0 to 0 of orders-0 for good"), commands);
+        assertTrue(
+                commands.contains("'{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"offset\":1}]}'"),
+                commands);
     }
 
     @Test
