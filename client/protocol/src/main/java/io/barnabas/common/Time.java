@@ -28,4 +28,9 @@ public interface Time {
     default long expiryTimeMs() {
         return milliseconds();
     }
+
+    /** The total time for which a disk has kept a broker from reading some of its connections. It is 0 outside a broker. */
+    default long blockedMs() {
+        return 0;
+    }
 }

@@ -30,6 +30,7 @@ final class CheckedTime implements Time {
 
     private volatile boolean isAsking;
     private volatile boolean wasAhead;
+    private volatile long blockedMs;
 
     CheckedTime(Time machine) {
         this.machine = machine;
@@ -80,6 +81,16 @@ final class CheckedTime implements Time {
         long ourMs = milliseconds();
         long theirMs = zooKeeperMs();
         return ourMs - theirMs > TOLERANCE_MS ? theirMs : ourMs;
+    }
+
+    /** Adds to {@link #blockedMs}. Only one thread may call it. */
+    void onBlocked(long durationMs) {
+        blockedMs += durationMs;
+    }
+
+    @Override
+    public long blockedMs() {
+        return blockedMs;
     }
 
     private long zooKeeperMs() {

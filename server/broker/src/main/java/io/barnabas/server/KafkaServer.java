@@ -37,6 +37,7 @@ import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.MasterKey;
+import io.barnabas.storage.log.DiskWatch;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.UnifiedLog;
@@ -348,6 +349,9 @@ public final class KafkaServer {
                 boolean ofFetchers = links.replaceBlockedThreads(mayBlock);
                 if (ofClients || ofFetchers) {
                     broker.onBlockedLoop();
+                }
+                if (socketServer.hasWaitingConnections()) {
+                    time.onBlocked(DiskWatch.TICK_MS);
                 }
             }
         });

@@ -116,7 +116,7 @@ public final class CoordinatorPartition<S extends CoordinatorShard> {
 
     private S load(int epoch) {
         unload(Errors.NOT_COORDINATOR);
-        CoordinatorTimers timers = new CoordinatorTimers(clock::elapsedMs, this::maybeSetAlarm);
+        CoordinatorTimers timers = new CoordinatorTimers(clock::elapsedMs, clock::blockedMs, this::maybeSetAlarm);
         S shard = factory.newShard(epoch, timers);
         state = state.toLoading(epoch, shard, timers);
         return shard;

@@ -12,6 +12,14 @@ public interface CoordinatorTimer {
      */
     void schedule(String key, long delayMs, LongFunction<CoordinatorResult> event);
 
+    /**
+     * As {@link #schedule}, for the time within which a client must send a request. {@link CoordinatorClock#blockedMs} does not count,
+     * because the request may wait unread.
+     */
+    default void scheduleTimeout(String key, long delayMs, LongFunction<CoordinatorResult> event) {
+        schedule(key, delayMs, event);
+    }
+
     /** Drops the timer, if it is set; its event does not happen afterwards, not even when it was due already. */
     void cancel(String key);
 }

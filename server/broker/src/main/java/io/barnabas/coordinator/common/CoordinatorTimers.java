@@ -37,6 +37,7 @@ final class CoordinatorTimers implements CoordinatorTimer {
     }
 
     private final LongSupplier elapsedMs;
+    private final LongSupplier blockedMs;
     private final Runnable onSooner;
     private final Map<String, Timer> byKey = new HashMap<>();
     private final PriorityQueue<Timer> queue = new PriorityQueue<>(Comparator.comparingLong(timer -> timer.queuedMs));
@@ -46,10 +47,12 @@ final class CoordinatorTimers implements CoordinatorTimer {
      * Creates an empty set of timers.
      *
      * @param elapsedMs monotonic ms
+     * @param blockedMs the part of that time which does not count for time-outs
      * @param onSooner called when {@link #nextMs} may have become earlier
      */
-    CoordinatorTimers(LongSupplier elapsedMs, Runnable onSooner) {
+    CoordinatorTimers(LongSupplier elapsedMs, LongSupplier blockedMs, Runnable onSooner) {
         this.elapsedMs = elapsedMs;
+        this.blockedMs = blockedMs;
         this.onSooner = onSooner;
     }
 
@@ -78,6 +81,19 @@ final class CoordinatorTimers implements CoordinatorTimer {
         if (queue.peek() == timer) {
             onSooner.run();
         }
+    }
+
+    @Override
+    public void scheduleTimeout(String key, long delayMs, LongFunction<CoordinatorResult> event) {
+        long blockedBeforeMs = blockedMs.getAsLong();
+        schedule(key, delayMs, nowMs -> {
+            long lostMs = blockedMs.getAsLong() - blockedBeforeMs;
+            if (lostMs == 0) {
+                return event.apply(nowMs);
+            }
+            scheduleTimeout(key, lostMs, event);
+            return CoordinatorResult.nothing();
+        });
     }
 
     @Override

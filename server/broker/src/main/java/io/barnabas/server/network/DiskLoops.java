@@ -193,6 +193,11 @@ public final class DiskLoops extends MultiThreadIoEventLoopGroup {
         return found;
     }
 
+    /** Whether a loop with connections has not run between the last two checks. That ends at the latest when the disk counts as hanging. */
+    synchronized boolean hasWaitingConnections() {
+        return members.stream().anyMatch(member -> member.checks > 0 && !member.channels.isEmpty());
+    }
+
     private void moveTasks(Member blocked) {
         for (int left = blocked.tasks.size(); left > 0; left--) {
             Loop.tryExecute(next(), Failures.guarded(blocked::runNextTask));

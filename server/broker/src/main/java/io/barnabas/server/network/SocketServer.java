@@ -212,6 +212,11 @@ public final class SocketServer implements AutoCloseable {
         return networkThreads.check(mayDiskBlock, isDiskHanging);
     }
 
+    /** See {@link DiskLoops#hasWaitingConnections}. Thread-safe. */
+    public boolean hasWaitingConnections() {
+        return networkThreads.hasWaitingConnections();
+    }
+
     /** The metrics of the listeners and network threads. */
     public NetworkMetrics metrics() {
         return services.metrics();

@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Test;
 
 class CoordinatorTimersTest {
     private long nowMs;
+    private long blockedMs;
     private int wakeUps;
     private final List<String> happened = new ArrayList<>();
-    private final CoordinatorTimers timers = new CoordinatorTimers(() -> nowMs, () -> wakeUps++);
+    private final CoordinatorTimers timers = new CoordinatorTimers(() -> nowMs, () -> blockedMs, () -> wakeUps++);
 
     private void set(String key, long delayMs) {
         timers.schedule(key, delayMs, now -> {
@@ -40,6 +41,26 @@ class CoordinatorTimersTest {
         // Then
         assertEquals(List.of("a@20", "b@20"), happened);
         assertEquals(30, timers.nextMs());
+    }
+
+    @Test
+    void shouldNotCountBlockedTimeAgainstAClient() {
+        // Given
+        blockedMs = 7;
+        set("job", 100);
+        timers.scheduleTimeout("session", 100, now -> {
+            happened.add("session@" + now);
+            return CoordinatorResult.nothing();
+        });
+
+        // When the broker reads nothing for 200 ms
+        for (nowMs = 1; nowMs < 1_000; nowMs++) {
+            blockedMs += nowMs > 30 && nowMs <= 230 ? 1 : 0;
+            runDue();
+        }
+
+        // Then
+        assertEquals(List.of("job@100", "session@300"), happened);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.network.NetworkTransport;
 import io.netty.bootstrap.ServerBootstrap;
@@ -68,7 +69,9 @@ class DiskLoopsTest {
             client.setSoTimeout(1);
             assertThrows(SocketTimeoutException.class, client.getInputStream()::read);
             client.setSoTimeout(0);
+            assertTrue(loops.hasWaitingConnections());
             loops.check(true, true);
+            assertFalse(loops.hasWaitingConnections());
             assertEquals(-1, client.getInputStream().read());
             assertFalse(ranOnRegular.get());
             assertNotSame(regular, loops.next());

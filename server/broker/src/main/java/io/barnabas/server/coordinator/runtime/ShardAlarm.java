@@ -32,6 +32,11 @@ final class ShardAlarm implements CoordinatorClock {
     }
 
     @Override
+    public long blockedMs() {
+        return time.blockedMs();
+    }
+
+    @Override
     public void setAlarm(long elapsedMs) {
         alarm.set(Math.max(0, elapsedMs - elapsedMs()));
     }

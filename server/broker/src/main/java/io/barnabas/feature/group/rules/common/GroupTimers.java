@@ -1,7 +1,9 @@
 package io.barnabas.feature.group.rules.common;
 
+import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorTimer;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /** The timers of groups and members by name. Each timer runs as a separate event. */
 public final class GroupTimers {
@@ -11,12 +13,12 @@ public final class GroupTimers {
         this.timer = timer;
     }
 
-    private void schedule(String key, long delayMs, Consumer<GroupDecision> event) {
-        timer.schedule(key, delayMs, nowMs -> {
+    private static LongFunction<CoordinatorResult> deciding(Consumer<GroupDecision> event) {
+        return nowMs -> {
             GroupDecision decision = new GroupDecision(nowMs);
             event.accept(decision);
             return decision.result();
-        });
+        };
     }
 
     /**
@@ -26,7 +28,13 @@ public final class GroupTimers {
      * @param memberId empty for a timer of the whole group
      */
     public void schedule(String kind, String groupId, String memberId, long delayMs, Consumer<GroupDecision> event) {
-        schedule(key(kind, groupId, memberId), delayMs, event);
+        timer.schedule(key(kind, groupId, memberId), delayMs, deciding(event));
+    }
+
+    /** As {@link #schedule}, for the time within which a member must send a request. */
+    public void scheduleTimeout(
+            String kind, String groupId, String memberId, long delayMs, Consumer<GroupDecision> event) {
+        timer.scheduleTimeout(key(kind, groupId, memberId), delayMs, deciding(event));
     }
 
     public void cancel(String kind, String groupId, String memberId) {
@@ -35,7 +43,7 @@ public final class GroupTimers {
 
     /** Sets the timer that ends the group's wait for its members to join. */
     public void scheduleJoin(Group group, long delayMs, Consumer<GroupDecision> event) {
-        schedule("join " + group.id(), delayMs, event);
+        timer.scheduleTimeout("join " + group.id(), delayMs, deciding(event));
     }
 
     public void cancelJoin(Group group) {
@@ -44,7 +52,7 @@ public final class GroupTimers {
 
     /** Sets the timer that ends the group's wait for its members to request their assignment. */
     public void scheduleSync(Group group, long delayMs, Consumer<GroupDecision> event) {
-        schedule("sync " + group.id(), delayMs, event);
+        timer.scheduleTimeout("sync " + group.id(), delayMs, deciding(event));
     }
 
     public void cancelSync(Group group) {
@@ -53,7 +61,7 @@ public final class GroupTimers {
 
     /** Sets the timer that ends the member's session. */
     public void scheduleSession(Group group, String memberId, long delayMs, Consumer<GroupDecision> event) {
-        schedule(key("session", group.id(), memberId), delayMs, event);
+        scheduleTimeout("session", group.id(), memberId, delayMs, event);
     }
 
     public void cancelSession(Group group, String memberId) {
@@ -67,7 +75,7 @@ public final class GroupTimers {
 
     /** Continues a long job after other events have run. */
     public void scheduleNext(String job, Consumer<GroupDecision> event) {
-        schedule("next " + job, 0, event);
+        timer.schedule("next " + job, 0, deciding(event));
     }
 
     public void cancelNext(String job) {

@@ -134,7 +134,7 @@ public final class Members {
     public void removeAfter(
             String timeout, ModernGroup group, String memberId, long delayMs, Predicate<Member> applies) {
         String groupId = group.id();
-        timers.schedule(timeout, groupId, memberId, delayMs, decision -> {
+        timers.scheduleTimeout(timeout, groupId, memberId, delayMs, decision -> {
             ModernGroup current = groups.find(groupId);
             Member member = current == null ? null : current.member(memberId);
             if (current != null && member != null && applies.test(member)) {
