@@ -80,6 +80,7 @@ public final class LogDir implements AutoCloseable {
     private volatile Consumer<LogDir> onFailure = dir -> {};
     private volatile KeyFiles keys;
     private volatile @Nullable FileChannel lockChannel;
+    private volatile boolean hasOtherVolumes;
     private volatile boolean stamped;
     private volatile boolean stampWithdrawn;
 
@@ -120,9 +121,17 @@ public final class LogDir implements AutoCloseable {
         return watch;
     }
 
-    /** Whether a write may wait for the disk, so that it must not run on an event loop. */
-    boolean isSlow() {
-        return threads.isSlow() || watch.mayBlock();
+    /**
+     * Sets whether the broker has directories on other volumes. Nothing announces the first write that hangs, and on an event loop it would
+     * stop their clients too.
+     */
+    public void setHasOtherVolumes(boolean exist) {
+        hasOtherVolumes = exist;
+    }
+
+    /** Whether writes must not run on an event loop. */
+    boolean writesMayBlock() {
+        return hasOtherVolumes || threads.isSlow() || watch.mayBlock();
     }
 
     /** Writes a byte to {@code .lock} and waits until the device has it. An error is a response too. */

@@ -107,7 +107,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
 
     @Override
     public boolean appendsMayBlock() {
-        return logDir().isSlow() || config().flushMessages() != Long.MAX_VALUE;
+        return logDir().writesMayBlock() || config().flushMessages() != Long.MAX_VALUE;
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.NoSpace;
 import io.barnabas.storage.space.Volume;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -139,6 +140,19 @@ final class LogDirs {
             throw e;
         }
         locked = true;
+        boolean hasSeveralVolumes = dirs.size() > 1
+                && online().stream().map(LogDirs::volumeOf).distinct().count() > 1;
+        all().forEach(dir -> dir.setHasOtherVolumes(hasSeveralVolumes));
+    }
+
+    /** A value that is equal for the directories of one volume. */
+    private static Object volumeOf(LogDir dir) {
+        try {
+            return Files.getFileStore(dir.path());
+        } catch (IOException e) {
+            // Some containers hide the table of mounts.
+            return dir;
+        }
     }
 
     /**

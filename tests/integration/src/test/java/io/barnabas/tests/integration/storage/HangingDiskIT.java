@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests brokers whose volume hangs. With one network thread, the first write blocks all connections of a broker. With four, the others
- * go on, and meet the partition that it holds.
+ * Tests brokers whose volume hangs. With one volume and one network thread, the first write blocks all connections of a broker. With four
+ * threads, the others go on, and meet the partition that it holds.
  */
 @Tag("thorough")
 class HangingDiskIT {
