@@ -54,6 +54,9 @@ public final class SimVolume extends FileStore {
 
         default void onTruncated(Inode file) {}
 
+        /** The file is on the device, and its fsync has not returned yet. */
+        default void onForced(Inode file) throws IOException {}
+
         /** The files are as the power failure has left them. */
         default void onPowerLoss() {}
     }
@@ -324,6 +327,7 @@ public final class SimVolume extends FileStore {
         beginOperation();
         commit();
         flush(file);
+        listener.onForced(file);
     }
 
     void throwIfFailed() throws IOException {

@@ -37,7 +37,10 @@ public final class TransactionIndex {
     private volatile List<AbortedTxn> unwritten = List.of();
 
     @GuardedBy("this")
-    private boolean synced = true;
+    private long changes;
+
+    @GuardedBy("this")
+    private long flushedChanges;
 
     private boolean isReadOnly;
     private volatile Checksum checksum = Checksum.EMPTY;
@@ -127,7 +130,7 @@ public final class TransactionIndex {
             }
             // The marker is in the log. The entry is written later, before the recovery point passes the marker.
             unwritten = List.copyOf(waiting);
-            synced = false;
+            changes++;
         }
         checksum = checksum.plus(txn);
         Recent known = recent;
@@ -177,7 +180,7 @@ public final class TransactionIndex {
                 channel.write(bytes, position + bytes.position());
             }
         }
-        synced = false;
+        changes++;
         entries = count + 1;
     }
 
@@ -350,14 +353,24 @@ public final class TransactionIndex {
     }
 
     /** Forces what was appended to the device. */
-    public synchronized void flush() throws IOException {
-        if (!synced) {
-            writeAll(new ArrayList<>(unwritten));
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                assert ThreadRules.mayBlock();
-                channel.force(true);
+    public void flush() throws IOException {
+        FileChannel channel;
+        long covered;
+        synchronized (this) {
+            if (flushedChanges == changes) {
+                return;
             }
-            synced = true;
+            writeAll(new ArrayList<>(unwritten));
+            covered = changes;
+            channel = FileChannel.open(file, StandardOpenOption.WRITE);
+        }
+        // Without the monitor, because an event loop that appends an ABORT marker would wait for the device.
+        try (channel) {
+            assert ThreadRules.mayBlock();
+            channel.force(true);
+        }
+        synchronized (this) {
+            flushedChanges = Math.max(flushedChanges, covered);
         }
     }
 
@@ -392,7 +405,7 @@ public final class TransactionIndex {
         checksum = Checksum.EMPTY;
         recent = null;
         unwritten = List.of();
-        synced = true;
+        flushedChanges = changes;
     }
 
     /** The number of entries in the file. Once it is known, reads fail if the file is removed. */
@@ -415,12 +428,14 @@ public final class TransactionIndex {
         entries = count;
         if (count == 0) {
             PlatformFiles.deleteIfExists(file);
-            synced = unwritten.isEmpty();
+            if (unwritten.isEmpty()) {
+                flushedChanges = changes;
+            }
         } else {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 channel.truncate((long) count * AbortedTxn.SIZE);
             }
-            synced = false;
+            changes++;
         }
     }
 }

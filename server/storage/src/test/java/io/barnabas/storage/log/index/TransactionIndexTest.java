@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.barnabas.common.Time;
+import io.barnabas.common.files.Inode;
+import io.barnabas.common.files.SimFileSystem;
+import io.barnabas.common.files.SimVolume;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -38,5 +42,31 @@ class TransactionIndexTest {
         // Then
         assertEquals(all.subList(250, 260), found);
         assertTrue(allocated < bytes.capacity() / 4, "allocated: " + allocated);
+    }
+
+    @Test
+    void shouldTakeAnAppendDuringAnFsyncAndForceItWithTheNextFlush() throws IOException {
+        // Given
+        SimVolume volume = new SimVolume(Time.SYSTEM);
+        TransactionIndex index = new TransactionIndex(new SimFileSystem(volume).getPath("/0.txnindex"));
+        index.append(new AbortedTxn(7, 0, 1, 2));
+        List<Boolean> blocksAppends = new ArrayList<>();
+        volume.setListener(new SimVolume.Listener() {
+            @Override
+            public void onForced(Inode file) throws IOException {
+                blocksAppends.add(Thread.holdsLock(index));
+                if (index.entries() == 1) {
+                    index.append(new AbortedTxn(7, 2, 3, 4));
+                }
+            }
+        });
+
+        // When
+        index.flush();
+        index.flush();
+        index.flush();
+
+        // Then the third flush has nothing to force
+        assertEquals(List.of(false, false), blocksAppends);
     }
 }
