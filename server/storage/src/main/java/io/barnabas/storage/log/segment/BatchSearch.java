@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * that they agree, and throws {@link CorruptRecordException} where damage would look like a gap of compaction. Thread-safe.
  */
 final class BatchSearch {
+    private static final int LARGE_BATCH = 16 << 20;
+
     private final LogFile log;
     private final OffsetIndex offsetIndex;
     private final TimeIndex timeIndex;
@@ -105,10 +107,22 @@ final class BatchSearch {
         RecentBatches.Place place = new RecentBatches.Place(
                 offset, cursor.position(), cursor.header().sizeInBytes());
         long next = cursor.header().nextOffset();
-        if (next > endOffset || (tryNext(cursor) && cursor.header().headerOffset() < next)) {
+        boolean hasNext = tryNext(cursor);
+        if (next > endOffset || (hasNext && cursor.header().headerOffset() < next)) {
             throw damaged(place.position());
         }
+        boolean isLast = next == endOffset || place.position() + place.sizeInBytes() == log.size();
+        if (!isLast && !(hasNext && follows(cursor.header(), next))) {
+            // Its length may be the damage, and some readers load the first batch whatever its size.
+            throwIfLargeAndDamaged(place.position(), place.sizeInBytes());
+        }
         return place;
+    }
+
+    void throwIfLargeAndDamaged(int position, int size) throws IOException {
+        if (size > LARGE_BATCH && new BatchReader(log).readValid(position) == null) {
+            throw new CorruptRecordException("The batch of " + size + " bytes at position " + position + " is damaged");
+        }
     }
 
     /** Whether the entry leads to a batch that is not above its offset. */

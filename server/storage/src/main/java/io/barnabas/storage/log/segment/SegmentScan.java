@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads all batches of a segment, to recover it after an unclean shutdown or to find a record by its time stamp. */
 public final class SegmentScan {
-    private static final int LARGE_BATCH = 16 << 20;
-
     private final LogSegment segment;
     private final Runnable onLoss;
 
@@ -219,9 +217,7 @@ public final class SegmentScan {
      * @throws CorruptRecordException if the batch is large, and its checksum does not fit
      */
     public void throwIfLargeAndDamaged(int position, int size) throws IOException {
-        if (size > LARGE_BATCH && new BatchReader(segment.log()).readValid(position) == null) {
-            throw new CorruptRecordException("The batch of " + size + " bytes at position " + position + " is damaged");
-        }
+        segment.search().throwIfLargeAndDamaged(position, size);
     }
 
     /** The first record at {@code startingOffset} or above whose time stamp is at least {@code timestamp}; or null. */
