@@ -84,7 +84,10 @@ record TierSwitch(TierContext context, ReplicaPoll replicas) implements ConfigCh
         context.finish(
                 completedFuture(null)
                         .thenComposeAsync(
-                                nothing -> step.apply(new Topic(this, entity.name(), Tiering.isPurging(after))),
+                                nothing -> {
+                                    assert context.loop().inLoop();
+                                    return step.apply(new Topic(this, entity.name(), Tiering.isPurging(after)));
+                                },
                                 context.loop()),
                 (done, reason) -> {
                     if (reason == null) {
