@@ -18,6 +18,7 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreFutures;
+import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -161,7 +162,8 @@ final class StoreTopicAdmin implements TopicAdmin {
     /** Validates a new topic with Kafka's order of checks, and returns its replica assignment. */
     private Map<Integer, List<Integer>> plan(NewTopic topic, Facts facts, Set<String> taken) {
         ClusterView cluster = facts.cluster();
-        if (cluster.topics().contains(topic.name())) {
+        // A deletion mark that has outlived its topic would delete the new one.
+        if (cluster.topics().contains(topic.name()) || cluster.deleting().contains(topic.name())) {
             throw exists(topic.name(), cluster.deleting().contains(topic.name()));
         }
         boolean byHand = !topic.assignments().isEmpty();
@@ -235,7 +237,8 @@ final class StoreTopicAdmin implements TopicAdmin {
 
     /** Writes the topic and its configuration in one transaction, so that no reader sees one without the other. */
     private CompletableFuture<Void> write(NewTopic topic, TopicAssignment assignment) {
-        String configPath = ConfigZNode.path(ConfigEntity.topic(topic.name()));
+        ConfigEntity entity = ConfigEntity.topic(topic.name());
+        String configPath = ConfigZNode.path(entity);
         byte[] configData = ConfigZNode.encode(ExtraTopicConfigs.select(topic.name(), topic.configs(), false));
         Write createTopic = Write.create(TopicZNode.path(topic.name()), TopicZNode.encode(assignment));
         return extras.creation(
@@ -243,25 +246,32 @@ final class StoreTopicAdmin implements TopicAdmin {
                         assignment.topicId(),
                         ExtraTopicConfigs.select(topic.name(), topic.configs(), true))
                 .thenCompose(further -> {
-                    List<Write> creation = new ArrayList<>(further);
-                    creation.add(createTopic);
                     List<Write> writes = new ArrayList<>(List.of(Write.create(configPath, configData)));
-                    writes.addAll(creation);
-                    return store.multi(writes)
-                            .handle((results, thrown) -> thrown == null
-                                    ? CompletableFuture.<Void>completedFuture(null)
-                                    : afterFailedCreate(topic.name(), assignment, creation, thrown))
-                            .thenCompose(next -> next);
+                    writes.addAll(further);
+                    writes.add(createTopic);
+                    return create(topic.name(), assignment, writes).exceptionallyCompose(thrown -> {
+                        if (MetadataStoreException.codeOf(thrown) != Code.NODE_EXISTS) {
+                            return CompletableFuture.failedFuture(thrown);
+                        }
+                        // A deletion by hand has left the configuration, and brokers may have read it. The transaction
+                        // still creates the topic, so it cannot overwrite the settings of one that exists.
+                        List<Write> again = new ArrayList<>(writes);
+                        again.set(0, Write.setData(configPath, configData, MetadataStore.ANY_VERSION));
+                        again.add(Write.createSequential(
+                                ConfigChangeZNode.createPath(entity), ConfigChangeZNode.encode(entity)));
+                        return create(topic.name(), assignment, again);
+                    });
                 });
     }
 
-    /**
-     * Finds out whether the topic was created after all, and creates it if only a left-over configuration was in the way.
-     *
-     * @param creation the writes without the one of the configuration
-     */
-    private CompletableFuture<Void> afterFailedCreate(
-            String topic, TopicAssignment assignment, List<Write> creation, Throwable thrown) {
+    private CompletableFuture<Void> create(String topic, TopicAssignment assignment, List<Write> writes) {
+        return store.multi(writes)
+                .thenRun(() -> {})
+                .exceptionallyCompose(thrown -> afterFailedCreate(topic, assignment, thrown));
+    }
+
+    /** Finds out whether the topic was created after all. Fails with the store's error if the topic does not exist. */
+    private CompletableFuture<Void> afterFailedCreate(String topic, TopicAssignment assignment, Throwable thrown) {
         MetadataStoreException.Code code = MetadataStoreException.codeOf(thrown);
         if (code != Code.NODE_EXISTS && !code.isAmbiguous()) {
             return CompletableFuture.failedFuture(thrown);
@@ -269,10 +279,7 @@ final class StoreTopicAdmin implements TopicAdmin {
         return StoreFutures.orElse(store.get(TopicZNode.path(topic)), Code.NO_NODE, null)
                 .thenCompose(node -> {
                     if (node == null) {
-                        // The configuration exists without its topic. A tool or an interrupted creation has left it.
-                        return code == Code.NODE_EXISTS
-                                ? store.multi(creation).thenApply(results -> null)
-                                : CompletableFuture.failedFuture(thrown);
+                        return CompletableFuture.failedFuture(thrown);
                     }
                     // After a lost reply, the topic id shows whether this request created the topic.
                     // Without topic ids, the assignment shows it.

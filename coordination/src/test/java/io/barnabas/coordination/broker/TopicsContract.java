@@ -17,12 +17,15 @@ import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;
+import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.metadata.Tiering;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +85,50 @@ abstract class TopicsContract extends ClusterFixture {
             Await.until(path + " is gone", () -> Await.value(store.exists(path, null))
                     .isEmpty());
         }
+    }
+
+    @Test
+    void shouldReplaceTheSettingsThatADeletedTopicHasLeft() {
+        // Given
+        MetadataStore store = connect();
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
+        Await.value(cluster.registerBroker(broker(0), CLEAN));
+        byte[] left = ConfigZNode.encode(Map.of("retention.ms", "1"));
+        Await.value(store.multi(List.of(Write.create("/config/topics/t", left))));
+
+        // When: two clients create it at once
+        List<CompletableFuture<String>> outcomes = Stream.of("100", "200")
+                .map(ms -> cluster.topicAdmin()
+                        .createTopics(
+                                List.of(new NewTopic("t", 1, (short) 1, Map.of(), Map.of("segment.ms", ms))), false)
+                        .get("t")
+                        .handle((created, thrown) -> thrown == null
+                                ? ms
+                                : Errors.forException(thrown).name()))
+                .toList();
+
+        // Then
+        List<String> results = outcomes.stream().map(Await::value).sorted().toList();
+        assertEquals(
+                "{\"version\":1,\"config\":{\"segment.ms\":\"" + results.get(0) + "\"}}",
+                text(store, "/config/topics/t"));
+        assertEquals("TOPIC_ALREADY_EXISTS", results.get(1));
+        assertEquals(1, Await.value(store.children("/config/changes")).size());
+    }
+
+    @Test
+    void shouldNotCreateATopicThatALeftOverMarkWouldDelete() {
+        // Given
+        MetadataStore store = connect();
+        ClusterCoordination cluster = join(store, new NoRegistrationMemory());
+        Await.value(cluster.registerBroker(broker(0), CLEAN));
+        Await.value(store.multi(List.of(Write.create("/admin/delete_topics/t", null))));
+
+        // When
+        var outcomes = cluster.topicAdmin().createTopics(List.of(topic("t", 1, 1)), false);
+
+        // Then
+        assertEquals("Topic 't' is marked for deletion.", refusal(outcomes).getMessage());
     }
 
     @Test
