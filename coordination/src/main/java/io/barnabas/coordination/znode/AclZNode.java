@@ -1,5 +1,7 @@
 package io.barnabas.coordination.znode;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barnabas.common.Json;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclOperation;
@@ -85,7 +87,7 @@ public final class AclZNode {
             return entries;
         }
         String path = path(pattern);
-        Fields fields = Fields.of(path, data);
+        Fields fields = fields(path, data);
         if (fields.integer("version") != VERSION || !fields.has("acls")) {
             throw new IllegalArgumentException(path + " has another format than version " + VERSION);
         }
@@ -101,5 +103,14 @@ public final class AclZNode {
             entries.add(entry);
         }
         return entries;
+    }
+
+    /** Kafka before 1.1 did not escape the backslashes in the names of certificates, so its JSON can be invalid (KAFKA-6319). */
+    private static Fields fields(String path, byte[] data) {
+        try {
+            return Fields.of(path, data);
+        } catch (IllegalArgumentException e) {
+            return Fields.of(path, new String(data, UTF_8).replace("\\", "\\\\").getBytes(UTF_8));
+        }
     }
 }
