@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ public record ConfigEntity(String path) {
 
     /** The type of groups. */
     public static final String GROUPS = "groups";
+
+    /** The types that have quotas. Users also have credentials. */
+    public static final List<String> QUOTA_TYPES = List.of("users", "clients", "ips");
 
     public ConfigEntity {
         Objects.requireNonNull(path, "path");

@@ -13,6 +13,7 @@ import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
+import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Tiering;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +77,7 @@ public final class StoreConfigStore implements ConfigStore {
      */
     private record Stored(ConfigEntity entity, @Nullable Node node, ExtraTopicConfigs.Stored extras) {
         Map<String, String> configs() {
-            Map<String, String> configs = node == null ? Map.of() : ConfigZNode.decode(entity, node.data());
+            Map<String, String> configs = node == null ? Map.of() : decode(entity, node);
             if (entity.equals(ConfigEntity.defaultBroker()) && configs.containsKey(EncryptionRules.SETTING)) {
                 LOG.warn(
                         "Ignoring {} in the default of all brokers. Apache Kafka has stored it without checking that"
@@ -137,33 +139,52 @@ public final class StoreConfigStore implements ConfigStore {
 
     private CompletableFuture<Map<ConfigEntity, Map<String, String>>> readAll(
             String type, List<String> names, Set<String> withExtras) {
-        Map<ConfigEntity, CompletableFuture<Map<String, String>>> reads = new LinkedHashMap<>();
+        Map<ConfigEntity, CompletableFuture<Optional<Map<String, String>>>> reads = new LinkedHashMap<>();
         names.stream()
                 .sorted()
                 .map(name -> new ConfigEntity(type + "/" + name))
                 .forEach(entity -> reads.put(
                         entity,
                         stored(entity, hasExtras(entity) && withExtras.contains(entity.name()))
-                                .thenApply(StoreConfigStore::configsAmongAll)));
+                                .thenCompose(this::configsAmongAll)));
         return Futures.all(reads.values()).thenApply(nothing -> {
             Map<ConfigEntity, Map<String, String>> all = new LinkedHashMap<>();
-            reads.forEach((entity, read) -> all.put(entity, read.join()));
+            reads.forEach((entity, read) -> read.join().ifPresent(configs -> all.put(entity, configs)));
             return all;
         });
     }
 
     /**
-     * Returns an entity's settings for a listing, or none for a user with invalid data. That user must not keep the removed password of
-     * another one alive.
+     * Returns an entity's settings for a listing, or empty for the invalid leftover of a deleted topic. Invalid settings of an existing
+     * topic fail the listing, because the default retention could delete its records.
      */
-    private static Map<String, String> configsAmongAll(Stored stored) {
+    private CompletableFuture<Optional<Map<String, String>>> configsAmongAll(Stored stored) {
         try {
-            return stored.configs();
+            return CompletableFuture.completedFuture(Optional.of(stored.configs()));
         } catch (IllegalArgumentException e) {
-            if (!stored.entity().type().equals("users")) {
+            if (!stored.entity().type().equals(ConfigEntity.TOPICS)) {
                 throw e;
             }
-            LOG.error("Ignoring the credentials and quotas of {}, because its znode is invalid", stored.entity());
+            return store.exists(TopicZNode.path(stored.entity().name()), null).thenApply(topic -> {
+                if (topic.isPresent()) {
+                    throw e;
+                }
+                LOG.warn("Ignoring the settings that a deleted topic has left: {}", e.getMessage());
+                return Optional.empty();
+            });
+        }
+    }
+
+    /** Decodes settings. Invalid quotas and credentials count as none, so that they affect no other client and can be set anew. */
+    private static Map<String, String> decode(ConfigEntity entity, Node node) {
+        try {
+            return ConfigZNode.decode(entity, node.data());
+        } catch (IllegalArgumentException e) {
+            if (!ConfigEntity.QUOTA_TYPES.contains(entity.type())) {
+                throw e;
+            }
+            // The exception may quote a credential.
+            LOG.warn("Ignoring the credentials and quotas of {}, because its znode is invalid", entity.path());
             return Map.of();
         }
     }

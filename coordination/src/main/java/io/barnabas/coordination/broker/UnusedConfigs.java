@@ -6,7 +6,6 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.metadata.ConfigEntity;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,8 +13,6 @@ import java.util.concurrent.CompletableFuture;
  * would grow forever otherwise.
  */
 final class UnusedConfigs {
-    private static final Set<String> TYPES = Set.of("users", "clients", "ips");
-
     private final MetadataStore store;
 
     UnusedConfigs(MetadataStore store) {
@@ -24,13 +21,13 @@ final class UnusedConfigs {
 
     /** Deletes the entity's znode and the folders above it if they are empty. Never fails: an empty znode does no harm. */
     CompletableFuture<Void> delete(ConfigEntity entity) {
-        return TYPES.contains(entity.type())
+        return ConfigEntity.QUOTA_TYPES.contains(entity.type())
                 ? deleteUpwards(entity.path()).exceptionally(failure -> null)
                 : CompletableFuture.completedFuture(null);
     }
 
     private CompletableFuture<Void> deleteUpwards(String entityPath) {
-        if (TYPES.contains(entityPath)) {
+        if (ConfigEntity.QUOTA_TYPES.contains(entityPath)) {
             return CompletableFuture.completedFuture(null);
         }
         ConfigEntity entity = new ConfigEntity(entityPath);

@@ -40,6 +40,8 @@ import java.util.stream.IntStream;
 import org.apache.curator.utils.PathUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The configuration in a store that no broker has prepared yet. */
 @Tag("slow")
@@ -401,5 +403,39 @@ class StoreConfigStoreTest {
 
         // Then
         assertEquals(VALIDATED, all.join().getOrDefault(ConfigEntity.topic("t"), VALIDATED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clients", "ips", "users"})
+    void shouldIgnoreAndReplaceAnInvalidQuota(String type) {
+        // Given
+        ConfigEntity entity = new ConfigEntity(type + "/x");
+        storeInvalid(entity);
+        assertEquals(Map.of(entity, Map.of()), configs.readAll(type).join());
+
+        // When
+        alter(entity, Map.of("rate", "2"));
+
+        // Then
+        assertEquals(Map.of("rate", "2"), configs.read(entity).join());
+    }
+
+    @Test
+    void shouldSkipInvalidSettingsOnlyWhileTheirTopicDoesNotExist() {
+        // Given
+        storeInvalid(ConfigEntity.topic("t"));
+        assertEquals(Map.of(), configs.readAll(ConfigEntity.TOPICS).join());
+
+        // When
+        createTopic(new Uuid(1, 1));
+
+        // Then
+        assertTrue(configs.readAll(ConfigEntity.TOPICS).isCompletedExceptionally());
+        assertTrue(configs.read(ConfigEntity.topic("t")).isCompletedExceptionally());
+    }
+
+    private void storeInvalid(ConfigEntity entity) {
+        alter(entity, Map.of("rate", "1"));
+        server.write(List.of(Write.setData(ConfigZNode.path(entity), new byte[] {'{'}, MetadataStore.ANY_VERSION)));
     }
 }
