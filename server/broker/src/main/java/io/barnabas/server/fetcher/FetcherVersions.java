@@ -18,6 +18,11 @@ public record FetcherVersions(short fetch, short listOffsets, short offsetForLea
         return fetch >= FIRST_FETCH_WITH_DIVERGENCE;
     }
 
+    /** Whether a leader may use a message format without leader epochs. Later protocol versions ignore that setting (KIP-724). */
+    boolean allowsOldFormats() {
+        return fetch < FIRST_FETCH_BY_TOPIC_ID;
+    }
+
     /** The version for partitions some of which have no topic id. */
     short fetchByName() {
         return (short) Math.min(fetch, FIRST_FETCH_BY_TOPIC_ID - 1);

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
  * <pre>
  *   TRUNCATING -- the leader said where its epoch ends --&gt; FETCHING &lt;--&gt; SEEKING_END, SEEKING_START (out of range)
  *                                                         FETCHING &lt;--&gt; RESTORING (moved to tiered storage)
+ *                                                         FETCHING --&gt; TRUNCATING (the leader may keep no epochs)
  *        any state -- epoch fenced, disk failed, role changed --&gt; STOPPED, until there is a new role
  * </pre>
  */
@@ -74,6 +75,9 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
 
     /** Whether the leader has accepted the log's tail in this role. */
     private boolean matched;
+
+    /** Whether the leader has no epoch to compare the log with. It would refuse every fetch that names one. */
+    private boolean leaderLacksEpochs;
 
     private Task task = Task.BEGIN;
     private PartitionData response;
@@ -211,6 +215,14 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         return data.divergingEpoch().epoch() >= 0;
     }
 
+    /**
+     * Whether OFFSET_OUT_OF_RANGE can mean that the leader keeps no epochs, like Apache's with a message format before 0.11. An epoch
+     * above the leader's gets that error too, but such a log may be the newer one, and must not be truncated.
+     */
+    boolean mayLeaderLackEpochs() {
+        return fetcher.versions().allowsOldFormats() && lastFetchedEpoch >= 0 && lastFetchedEpoch <= leaderEpoch();
+    }
+
     void onLeaderEpochEnd(int epoch, long endOffset) {
         leaderEpochEnd = new EpochEndOffset(epoch, endOffset);
         hand(Task.DIVERGENCE);
@@ -319,7 +331,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
             fetchOffset = log.logEndOffset();
             logStartOffset = log.logStartOffset();
             firstReadableOffset = log.firstReadableOffset();
-            lastFetchedEpoch = log.latestEpoch();
+            lastFetchedEpoch = leaderLacksEpochs ? -1 : log.latestEpoch();
         }
     }
 
@@ -377,6 +389,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         leaderEpochEnd = null;
         int epochBefore = log.latestEpoch();
         truncation = log.truncateToEpochEnd(end);
+        leaderLacksEpochs = response == null && end.endOffset() < 0;
         boolean same = truncation.to() == truncation.from() && log.latestEpoch() == epochBefore;
         if (same && response != null) {
             // The same request would get the same response, in an endless loop without a pause.

@@ -393,7 +393,8 @@ final class ReplicaFetcher {
     }
 
     private void onOutOfRange(FollowedPartition partition) {
-        partition.phase(Phase.SEEKING_END);
+        boolean asksForEpoch = partition.outOfRange == 1 && partition.mayLeaderLackEpochs();
+        partition.phase(asksForEpoch ? Phase.TRUNCATING : Phase.SEEKING_END);
         if (partition.outOfRange == 0) {
             session.remove(partition);
             offsetRequests.add(partition);

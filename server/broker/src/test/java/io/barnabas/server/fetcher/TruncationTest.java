@@ -248,6 +248,63 @@ class TruncationTest {
         }
     }
 
+    /** Apache's leader has no epochs with a message format before 0.11, and after that until its next append. */
+    @Test
+    void shouldFollowALeaderWithoutEpochsFromTheHighWatermark() {
+        // Given
+        Owned replica = refusedTwiceWithProtocol28(3);
+        assertEquals(2, requestedEpoch());
+
+        // When
+        broker.link().respond(epochEnd(Errors.NONE, -1, -1));
+
+        // Then
+        assertEquals(List.of("orders-0@3"), broker.link().requested());
+        assertEquals(-1, lastFetchedEpoch());
+
+        // When: the leader has a batch that one of our brokers has written
+        broker.link().respond(response(data(0, 4, records(3, 2, "d"))));
+
+        // Then
+        assertEquals(4, replica.log.logEndOffset());
+        assertEquals(-1, lastFetchedEpoch());
+    }
+
+    @Test
+    void shouldKeepItsTailIfTheRefusingLeaderKnowsTheEpoch() {
+        refusedTwiceWithProtocol28(3);
+
+        broker.link().respond(epochEnd(Errors.NONE, 2, 4));
+
+        assertEquals(List.of("orders-0@4"), broker.link().requested());
+        assertEquals(2, lastFetchedEpoch());
+    }
+
+    @Test
+    void shouldKeepItsTailIfItsEpochIsAboveTheLeaders() {
+        Owned replica = refusedTwiceWithProtocol28(1);
+
+        assertEquals(-1, requestedTimestamp());
+        assertEquals(4, replica.log.logEndOffset());
+    }
+
+    private Owned refusedTwiceWithProtocol28(int leaderEpoch) {
+        broker = new FetcherFixture(new FetcherVersions((short) 12, (short) 6, (short) 4), 1, FollowerThrottle.NONE);
+        Owned replica = prepared();
+        replica.log.updateHighWatermark(3);
+        broker.follow(0, 2, leaderEpoch);
+        broker.link().respond(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+        refuseAfterSeeking();
+        return replica;
+    }
+
+    private void refuseAfterSeeking() {
+        broker.link().respond(offset(100));
+        broker.link().respond(offset(0));
+        broker.link().respond(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+        broker.loop.advance(FetcherFixture.BACKOFF_MS);
+    }
+
     /** DeleteRecords may leave the leader's log to start inside a batch: the follower gets the whole batch. */
     @Test
     void shouldBeginWhereTheBatchDoesThatTheLeadersLogStartsIn() {
