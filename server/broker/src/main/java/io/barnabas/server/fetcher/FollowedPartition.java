@@ -102,6 +102,9 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     /** The number of consecutive fetches that were answered with OFFSET_OUT_OF_RANGE. */
     int outOfRange;
 
+    /** The error that has long kept it from making progress, or null. Other threads read it. */
+    volatile Errors repeatedError;
+
     /** @param caughtUp whether it counts as caught up until the first response */
     FollowedPartition(OwnedPartition owned, Uuid topicId, int leaderEpoch, ReplicaFetcher fetcher, boolean caughtUp) {
         this.caughtUp = caughtUp;
@@ -378,6 +381,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         lag = Math.max(0, data.highWatermark() - endOffset);
         caughtUp = lag == 0;
         matched = true;
+        repeatedError = null;
     }
 
     private void truncateToEpochEnd() {

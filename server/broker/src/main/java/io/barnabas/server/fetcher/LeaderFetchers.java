@@ -7,6 +7,7 @@ import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.NamedGauge;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.partition.Follower;
 import io.barnabas.server.link.BrokerLinks;
@@ -138,6 +139,18 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
             failed += stopped ? 1 : 0;
         }
         return failed;
+    }
+
+    @Override
+    public synchronized Map<TopicPartition, Errors> stuck() {
+        Map<TopicPartition, Errors> stuck = new TreeMap<>();
+        roles.forEach((tp, role) -> {
+            Errors error = role.fetched() == null ? null : role.fetched().repeatedError;
+            if (error != null) {
+                stuck.put(tp, error);
+            }
+        });
+        return stuck;
     }
 
     @Override

@@ -44,6 +44,9 @@ final class ReplicaFetcher {
     /** The first backoff, which doubles with each failure. It is short, because a leader that has just moved is often ready in a moment. */
     static final int FIRST_BACKOFF_MS = 20;
 
+    /** The failures in a row at which a partition is reported. They take 25 s by default, which is longer than a change of leader. */
+    static final int FAILURES_UNTIL_STUCK = 30;
+
     private enum Activity {
         IDLE,
         IN_FLIGHT,
@@ -400,7 +403,7 @@ final class ReplicaFetcher {
             offsetRequests.add(partition);
         } else {
             // Seeking has not helped, for example because this log has a leader epoch that the leader does not know.
-            delay(partition, partition.outOfRange);
+            delay(partition, partition.outOfRange, Errors.OFFSET_OUT_OF_RANGE);
         }
         partition.outOfRange++;
     }
@@ -413,7 +416,7 @@ final class ReplicaFetcher {
                 if (!partition.isReleased()) {
                     log.restoreFailed(partition, Futures.cause(failure));
                     partition.phase(Phase.FETCHING);
-                    delay(partition);
+                    delay(partition, Errors.OFFSET_MOVED_TO_TIERED_STORAGE);
                 }
             });
             return null;
@@ -474,7 +477,7 @@ final class ReplicaFetcher {
             if (diskFailed && !(failure instanceof DiskFullException)) {
                 stop(partition);
             } else {
-                delay(partition);
+                delay(partition, FollowedPartition.errorOf(failure));
             }
             return;
         }
@@ -511,7 +514,7 @@ final class ReplicaFetcher {
             // There is a newer leader epoch. The controller's request with it will follow.
             stop(partition);
         } else {
-            delay(partition);
+            delay(partition, error);
         }
     }
 
@@ -523,11 +526,15 @@ final class ReplicaFetcher {
     }
 
     /** Backs off for this partition. The others continue. */
-    private void delay(FollowedPartition partition) {
-        delay(partition, ++partition.failures);
+    private void delay(FollowedPartition partition, Errors error) {
+        delay(partition, ++partition.failures, error);
     }
 
-    private void delay(FollowedPartition partition, int failuresInARow) {
+    private void delay(FollowedPartition partition, int failuresInARow, Errors error) {
+        // A full disk is reported by itself.
+        if (failuresInARow >= FAILURES_UNTIL_STUCK && !partition.isDiskFull()) {
+            partition.repeatedError = error;
+        }
         session.remove(partition);
         offsetRequests.remove(partition);
         afterBackoff(failuresInARow, () -> {

@@ -107,6 +107,7 @@ public final class BrokerProblems {
                                 List.of(failedDirectories(), hangingDirectories(), fullDirectories()),
                                 List.of(remainingLogs(), gaps(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
+                                List.of(stuckFollowers()),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
                                 List.of(oldZooKeeper(), unconfirmedSettings(), fullHeap(), unprotectedTransactions()))
                         .flatMap(List::stream)
@@ -310,6 +311,16 @@ public final class BrokerProblems {
             }
         });
         return List.of(postponed, otherId, others);
+    }
+
+    private DescribedProblem stuckFollowers() {
+        DescribedProblem problem = problem(
+                "Followers that make no progress",
+                "They keep trying, but cannot be in sync, so do not stop their leaders. Search logs/server.log of this"
+                        + " broker and of the leader for the partition, and remove the cause.");
+        replicas.stuckFollowers()
+                .forEach((tp, error) -> add(problem, tp.topic(), tp + " keeps failing with " + error.name()));
+        return problem;
     }
 
     private DescribedProblem blockedDeletions() {

@@ -190,6 +190,11 @@ public final class ReplicaManager {
         return producerMemory.coordinators();
     }
 
+    /** See {@link ReplicaFetchers#stuck}. */
+    public Map<TopicPartition, Errors> stuckFollowers() {
+        return fetchers.stuck();
+    }
+
     public ProducerMemory producerMemory() {
         return producerMemory;
     }

@@ -23,6 +23,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.server.fetcher.FetcherFixture.Owned;
 import io.barnabas.server.link.LinkException.Cause;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a follower truncates its log when it diverges from the leader's. */
@@ -286,6 +287,29 @@ class TruncationTest {
 
         assertEquals(-1, requestedTimestamp());
         assertEquals(4, replica.log.logEndOffset());
+    }
+
+    @Test
+    void shouldCountAsStuckFromManyRefusalsUntilAFetchSucceeds() {
+        // Given
+        refusedTwiceWithProtocol28(1);
+
+        // When
+        for (int i = 1; i < ReplicaFetcher.FAILURES_UNTIL_STUCK; i++) {
+            assertEquals(Map.of(), broker.fetchers.stuck());
+            refuseAfterSeeking();
+        }
+        broker.link().respond(offset(100));
+        broker.link().respond(offset(0));
+
+        // Then
+        assertEquals(Map.of(orders(0), Errors.OFFSET_OUT_OF_RANGE), broker.fetchers.stuck());
+
+        // When
+        broker.link().respond(response(data(0, 3, MemoryRecords.EMPTY)));
+
+        // Then
+        assertEquals(Map.of(), broker.fetchers.stuck());
     }
 
     private Owned refusedTwiceWithProtocol28(int leaderEpoch) {

@@ -14,6 +14,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartit
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.ShardMemory;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.partition.Batches;
@@ -105,6 +106,13 @@ class BrokerProblemsTest {
         transactionsObstacle = "broker 2 runs Apache Kafka";
 
         assertEquals(List.of("Transactions without protection"), titles());
+    }
+
+    @Test
+    void shouldReportAFollowerThatMakesNoProgress() {
+        broker.peers.stuck.put(log.topicPartition(), Errors.OFFSET_OUT_OF_RANGE);
+
+        assertEquals(List.of("Followers that make no progress"), titles());
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.barnabas.server.replica.roles;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.replica.hosted.OwnedPartition;
+import java.util.Map;
 
 /**
  * Replicates partitions from their leaders. It is called in order on the thread that applies the controller's requests,
@@ -23,4 +25,7 @@ public interface ReplicaFetchers {
      * arrive at the partition, which ignores responses of another leader epoch.
      */
     void unfollow(TopicPartition partition);
+
+    /** The partitions that make no progress, with the error that each keeps getting. Thread-safe. */
+    Map<TopicPartition, Errors> stuck();
 }
