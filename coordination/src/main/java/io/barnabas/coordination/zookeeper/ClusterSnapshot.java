@@ -1,13 +1,10 @@
 package io.barnabas.coordination.zookeeper;
 
-import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Futures;
-import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.TierRegistry;
 import io.barnabas.coordination.broker.StartZNodes;
-import io.barnabas.coordination.broker.StoreConfigStore;
 import io.barnabas.coordination.broker.StoreTierRegistry;
 import io.barnabas.coordination.store.ClusterRoot;
 import io.barnabas.coordination.store.ClusterView;
@@ -33,10 +30,10 @@ import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ReplicaAssignment;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +45,9 @@ import java.util.stream.Stream;
  * @param controller the controller's id, if there is one
  * @param migrating whether a KRaft controller has taken over the metadata (KIP-866)
  * @param partitions the partitions in order, without those of topics that are being deleted
- * @param configs the stored settings of topics and brokers
+ * @param topics all topics, also those that are being deleted
+ * @param configs the stored settings, quotas and credentials
+ * @param invalid the paths of the settings, quotas, users and ACLs that cannot be decoded
  * @param tierStore the built-in store of tiered storage, if the cluster has one
  */
 public record ClusterSnapshot(
@@ -57,7 +56,9 @@ public record ClusterSnapshot(
         Optional<Integer> controller,
         boolean migrating,
         List<Partition> partitions,
+        Set<String> topics,
         Map<ConfigEntity, Map<String, String>> configs,
+        Set<String> invalid,
         Optional<TierRegistry.Entry> tierStore) {
 
     private static final List<String> OUR_FOLDERS = Stream.of(
@@ -100,10 +101,7 @@ public record ClusterSnapshot(
                     data(store, TopicZNode.path(topic)).ifPresent(data -> readTopic(store, topic, data, partitions));
                 }
             }
-            ConfigStore configStore = new StoreConfigStore(store, Time.SYSTEM);
-            Map<ConfigEntity, Map<String, String>> configs = new HashMap<>();
-            configs.putAll(store.await(configStore.readAll(ConfigEntity.TOPICS)));
-            configs.putAll(store.await(configStore.readAll("brokers")));
+            SettingsScan scan = SettingsScan.of(store);
             return new ClusterSnapshot(
                     id,
                     view.liveBrokers(),
@@ -113,7 +111,9 @@ public record ClusterSnapshot(
                                     .orElse(-1)
                             >= 0,
                     partitions,
-                    configs,
+                    view.topics(),
+                    scan.configs,
+                    scan.invalid,
                     store.await(new StoreTierRegistry(store).read()));
         } catch (MetadataStoreException | IllegalArgumentException e) {
             throw new CoordinationException(

@@ -74,7 +74,13 @@ record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
     private Outage outage(Partition partition) {
         String own =
                 cluster.config(ConfigEntity.topic(partition.name().topic())).get("min.insync.replicas");
-        int minIsr = own == null ? defaultMinIsr : Integer.parseInt(own.trim());
+        int minIsr;
+        try {
+            minIsr = own == null ? defaultMinIsr : Integer.parseInt(own.trim());
+        } catch (NumberFormatException e) {
+            // The check of the znodes names this topic.
+            minIsr = defaultMinIsr;
+        }
         return new Redundancy(partition.assignment().replicas().size(), inSync(partition), minIsr).without(brokerId);
     }
 
@@ -85,10 +91,14 @@ record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
 
     /** The first names of the matching partitions; empty if there are none. */
     private Optional<String> partitions(Predicate<Partition> matches) {
-        List<String> names = cluster.partitions().stream()
+        return firstOf(cluster.partitions().stream()
                 .filter(matches)
                 .map(each -> each.name().toString())
-                .toList();
+                .toList());
+    }
+
+    /** The first of these names, and the number of the others; empty if there are none. */
+    static Optional<String> firstOf(List<String> names) {
         int more = names.size() - NAMES_SHOWN;
         return names.stream()
                 .limit(NAMES_SHOWN)

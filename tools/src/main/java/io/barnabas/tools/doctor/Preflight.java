@@ -78,6 +78,8 @@ final class Preflight {
         check("identity", config != null, "meta.properties fits the settings", this::identity);
         boolean known = cluster != null && brokerId != null;
         check("stored", known, "the settings in ZooKeeper can be used", this::storedSettings);
+        ZnodeCheck znodes = known ? new ZnodeCheck(cluster, brokerId, config) : null;
+        check("znodes", known, "the settings of topics, quotas, users and ACLs can be used", found -> znodes.run(found));
         check("plugins", config != null, "none is configured", found -> new PluginCheck(config, found).run());
         if (config != null && config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             check(

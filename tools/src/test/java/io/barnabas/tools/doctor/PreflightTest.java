@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +43,15 @@ class PreflightTest {
         List<Partition> partitions = List.of(new Partition(new TopicPartition("orders", 0), assignment, isr));
         new ClusterCheck(
                         new ClusterSnapshot(
-                                "id", brokers, Optional.of(1), migrating, partitions, Map.of(), Optional.empty()),
+                                "id",
+                                brokers,
+                                Optional.of(1),
+                                migrating,
+                                partitions,
+                                Set.of("orders"),
+                                Map.of(),
+                                Set.of(),
+                                Optional.empty()),
                         1,
                         1)
                 .run(findings);

@@ -1,0 +1,118 @@
+package io.barnabas.tools.doctor;
+
+import io.barnabas.common.security.scram.ScramCredential;
+import io.barnabas.coordination.znode.ConfigZNode;
+import io.barnabas.coordination.zookeeper.ClusterSnapshot;
+import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.config.AuthorizerConfig;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.SecurityConfigs;
+import io.barnabas.server.quota.QuotaEntity;
+import io.barnabas.server.quota.QuotaKey;
+import io.barnabas.storage.log.LogConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Checks whether a broker can use the settings, quotas, users and ACLs that the cluster has stored over the years. */
+record ZnodeCheck(ClusterSnapshot cluster, int brokerId, KafkaConfig config) {
+    void run(List<Finding> findings) {
+        settings(findings);
+        topics(findings);
+        clients(findings);
+        acls(findings);
+    }
+
+    private void settings(List<Finding> findings) {
+        invalid(this::isNeeded)
+                .ifPresent(paths -> findings.add(Finding.fail(
+                        "The broker would not start with these invalid znodes: " + paths,
+                        "Correct each with zookeeper-shell.sh, as in {\"version\":1,\"config\":{\"KEY\":\"VALUE\"}}.")));
+        invalid(path -> !isNeeded(path) && !isAcl(path))
+                .ifPresent(paths -> findings.add(Finding.warn(
+                        "The broker would ignore these invalid znodes: " + paths,
+                        "Correct or delete them with zookeeper-shell.sh.")));
+    }
+
+    private boolean isNeeded(String path) {
+        String topics = ConfigZNode.typePath(ConfigEntity.TOPICS) + "/";
+        return path.equals(ConfigZNode.path(ConfigEntity.broker(brokerId)))
+                || path.equals(ConfigZNode.path(ConfigEntity.defaultBroker()))
+                || path.startsWith(ConfigZNode.OUR_PARENT)
+                || (path.startsWith(topics) && cluster.topics().contains(path.substring(topics.length())));
+    }
+
+    private static boolean isAcl(String path) {
+        return path.startsWith("/kafka-acl");
+    }
+
+    private void topics(List<Finding> findings) {
+        LogConfig defaults = LogConfig.of(config.topicConfigDefaults());
+        List<String> wrong = new ArrayList<>();
+        for (String topic : new TreeSet<>(cluster.topics())) {
+            Map<String, String> overrides = cluster.config(ConfigEntity.topic(topic));
+            try {
+                if (overrides.values().stream().anyMatch(Objects::isNull)) {
+                    wrong.add(topic + " (a value is null)");
+                } else {
+                    var unused = defaults.withOverrides(overrides);
+                }
+            } catch (IllegalArgumentException e) {
+                wrong.add(topic + " (" + e.getMessage() + ")");
+            }
+        }
+        ClusterCheck.firstOf(wrong)
+                .ifPresent(names -> findings.add(Finding.fail(
+                        "Topics with an invalid setting: " + names, "Correct it with kafka-configs.sh --alter.")));
+    }
+
+    private void clients(List<Finding> findings) {
+        List<String> wrong = new ArrayList<>();
+        cluster.configs().forEach((entity, settings) -> {
+            if (ConfigEntity.QUOTA_TYPES.contains(entity.type())) {
+                settings.keySet().stream()
+                        .filter(key -> !isUsable(entity, key, settings))
+                        .forEach(key -> wrong.add(key + " of " + entity.path()));
+            }
+        });
+        ClusterCheck.firstOf(wrong.stream().sorted().toList())
+                .ifPresent(names -> findings.add(Finding.warn(
+                        "The broker would ignore these invalid quotas and credentials: " + names,
+                        "Set them again with kafka-configs.sh --alter.")));
+    }
+
+    private static boolean isUsable(ConfigEntity entity, String key, Map<String, String> settings) {
+        if (QuotaEntity.of(entity) == null || settings.get(key) == null) {
+            return false;
+        }
+        if (key.startsWith("SCRAM-")) {
+            try {
+                var unused = ScramCredential.decode(settings.get(key));
+            } catch (IllegalArgumentException e) {
+                return false;
+            }
+        }
+        QuotaKey quota = QuotaKey.of(key);
+        return quota == null || quota.valueOf(entity, settings) != null;
+    }
+
+    private void acls(List<Finding> findings) {
+        String authorizer = config.get(SecurityConfigs.AUTHORIZER_CLASS_NAME);
+        if (AuthorizerConfig.CLASS_NAMES.contains(authorizer)) {
+            invalid(ZnodeCheck::isAcl)
+                    .ifPresent(paths -> findings.add(Finding.fail(
+                            "Only super users would have access to the resources of these invalid ACLs: " + paths,
+                            "Correct the JSON of each znode with zookeeper-shell.sh.")));
+        } else if (!authorizer.isEmpty()) {
+            findings.add(Finding.warn("The ACLs were not checked, because the plugin " + authorizer + " reads them"));
+        }
+    }
+
+    private Optional<String> invalid(Predicate<String> matches) {
+        return ClusterCheck.firstOf(cluster.invalid().stream().filter(matches).toList());
+    }
+}

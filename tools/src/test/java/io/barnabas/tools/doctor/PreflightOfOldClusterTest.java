@@ -1,0 +1,98 @@
+package io.barnabas.tools.doctor;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.tools.doctor.Finding.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.test.TestingServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the whole preflight for a stopped broker with the topic t. Each test has its own chroot. */
+@Tag("slow")
+class PreflightOfOldClusterTest {
+    private static TestingServer server;
+    private static CuratorFramework client;
+
+    @TempDir
+    Path work;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new TestingServer();
+        client = CuratorFrameworkFactory.newClient(server.getConnectString(), new RetryOneTime(100));
+        client.start();
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        client.close();
+        server.close();
+    }
+
+    @BeforeEach
+    void createCluster() throws Exception {
+        put("/cluster/id", "{`version`:`1`,`id`:`c`}");
+        put("/brokers/ids", "");
+        put("/admin/delete_topics", "");
+        put("/brokers/topics/t", "{`version`:1,`partitions`:{`0`:[1]}}");
+        Files.writeString(work.resolve("meta.properties"), "version=0\nbroker.id=1\ncluster.id=c\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/config/topics/t, {, FAIL, /config/topics/t",
+        "/config/topics/t, {`config`:{`min.insync.replicas`:`two`}}, FAIL, min.insync.replicas",
+        "/config/topics/t, {`config`:{`retention.ms`:null}}, FAIL, null",
+        "/config/topics/t, {`config`:{`forgotten.setting`:`1`}}, OK, can be used",
+        "/config/topics/gone, {, WARN, /config/topics/gone",
+        "/config/brokers/1, {hunter2, FAIL, /config/brokers/1",
+        "/config/brokers/9, {, WARN, /config/brokers/9",
+        "/config/clients/app, {`config`:{`producer_byte_rate`:`1M`}}, WARN, producer_byte_rate of clients/app",
+        "/config/users/ann, {hunter2, WARN, /config/users/ann",
+        "/config/users/ann, {`config`:{`SCRAM-SHA-256`:`hunter2`}}, WARN, SCRAM-SHA-256 of users/ann",
+        "/config/users/ann/clients/app, {, WARN, ann/clients/app",
+        "/kafka-acl/Topic/t, {, FAIL, /kafka-acl/Topic/t",
+        "/kafka-acl-extended/prefixed/Group/g, {, FAIL, Group/g"
+    })
+    void shouldJudgeAZnodeAsTheBrokerDoes(String path, String data, Verdict verdict, String text) throws Exception {
+        put(path, data);
+
+        Finding finding = preflight("znodes", "authorizer.class.name=kafka.security.authorizer.AclAuthorizer");
+
+        assertEquals(verdict, finding.verdict());
+        assertTrue(finding.text().contains(text), finding::text);
+    }
+
+    private void put(String path, String data) throws Exception {
+        client.create()
+                .creatingParentsIfNeeded()
+                .forPath("/" + work.getFileName() + path, data.replace('`', '"').getBytes(UTF_8));
+    }
+
+    /** Returns the only finding of an area. */
+    private Finding preflight(String area, String... settings) throws IOException {
+        Path file = Files.write(work.resolve("server.properties"), List.of(settings));
+        String zooKeeper = "zookeeper.connect=" + server.getConnectString() + "/" + work.getFileName();
+        var results = new Preflight(30_000).run(file, List.of(zooKeeper, "log.dirs=" + work), Map.of());
+        assertFalse(results.toString().contains("hunter2"), results::toString);
+        var found = results.stream().filter(each -> each.area().equals(area)).toList();
+        assertEquals(1, found.size(), results::toString);
+        return found.get(0).finding();
+    }
+}
