@@ -80,6 +80,7 @@ final class Preflight {
         check("stored", known, "the settings in ZooKeeper can be used", this::storedSettings);
         ZnodeCheck znodes = known ? new ZnodeCheck(cluster, brokerId, config) : null;
         check("znodes", known, "the settings of topics, quotas, users and ACLs can be used", found -> znodes.run(found));
+        check("format", known, "no message format before 0.11 is in effect", found -> znodes.formats(found));
         check("plugins", config != null, "none is configured", found -> new PluginCheck(config, found).run());
         if (config != null && config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             check(

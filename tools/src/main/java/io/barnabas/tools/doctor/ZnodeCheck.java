@@ -1,11 +1,13 @@
 package io.barnabas.tools.doctor;
 
+import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.security.scram.ScramCredential;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.quota.QuotaEntity;
 import io.barnabas.server.quota.QuotaKey;
@@ -27,11 +29,44 @@ record ZnodeCheck(ClusterSnapshot cluster, int brokerId, KafkaConfig config) {
         acls(findings);
     }
 
+    /**
+     * Checks for message formats before 0.11. Apache's broker keeps no leader epochs with them, and does not convert the newer records
+     * that Barnabas writes for old consumers. From protocol 3.0 on it ignores the setting (KIP-724).
+     */
+    void formats(List<Finding> findings) {
+        if (config.interBrokerProtocolVersion().isAtLeast(MetadataVersion.IBP_3_0_IV1)) {
+            return;
+        }
+        if (isOldFormat(config.get(LogConfigs.LOG_MESSAGE_FORMAT_VERSION))) {
+            findings.add(Finding.fail(
+                    "log.message.format.version is older than 0.11, which is not safe in a mixed cluster",
+                    "Remove it from every server.properties, and restart Apache's brokers one at a time."));
+        }
+        ClusterCheck.firstOf(cluster.topics().stream()
+                        .filter(topic -> isOldFormat(
+                                cluster.config(ConfigEntity.topic(topic)).get("message.format.version")))
+                        .sorted()
+                        .toList())
+                .ifPresent(names -> findings.add(Finding.fail(
+                        "message.format.version is older than 0.11, which is not safe in a mixed cluster: " + names,
+                        "Raise it for each topic: kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type"
+                                + " topics --entity-name TOPIC --add-config message.format.version=0.11.0")));
+    }
+
+    private static boolean isOldFormat(String version) {
+        return version != null
+                && MetadataVersion.parse(version.trim())
+                        .filter(format -> format.isLessThan(MetadataVersion.IBP_0_11_0_IV0))
+                        .isPresent();
+    }
+
     private void settings(List<Finding> findings) {
         invalid(this::isNeeded)
-                .ifPresent(paths -> findings.add(Finding.fail(
-                        "The broker would not start with these invalid znodes: " + paths,
-                        "Correct each with zookeeper-shell.sh, as in {\"version\":1,\"config\":{\"KEY\":\"VALUE\"}}.")));
+                .ifPresent(
+                        paths -> findings.add(
+                                Finding.fail(
+                                        "The broker would not start with these invalid znodes: " + paths,
+                                        "Correct each with zookeeper-shell.sh, as in {\"version\":1,\"config\":{\"KEY\":\"VALUE\"}}.")));
         invalid(path -> !isNeeded(path) && !isAcl(path))
                 .ifPresent(paths -> findings.add(Finding.warn(
                         "The broker would ignore these invalid znodes: " + paths,

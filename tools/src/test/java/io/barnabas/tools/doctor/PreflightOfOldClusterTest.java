@@ -79,6 +79,17 @@ class PreflightOfOldClusterTest {
         assertTrue(finding.text().contains(text), finding::text);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2.8, 2.8, 0.10.2, FAIL", "2.8, 0.9.0, 2.8, FAIL", "2.8, 2.8, 0.11.0, OK", "3.0, 0.10.2, 0.10.2, OK"})
+    void shouldRefuseAnOldFormatWhereItHasAnEffect(String protocol, String ofBroker, String ofTopic, Verdict verdict)
+            throws Exception {
+        put("/config/topics/t", "{`config`:{`message.format.version`:`" + ofTopic + "`}}");
+
+        Finding finding = preflight("format", "inter.broker.protocol.version=" + protocol, "log.message.format.version=" + ofBroker);
+
+        assertEquals(verdict, finding.verdict());
+    }
+
     private void put(String path, String data) throws Exception {
         client.create()
                 .creatingParentsIfNeeded()
