@@ -13,7 +13,6 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.record.CorruptRecordException;
-import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot.Partition;
 import io.barnabas.feature.group.rules.common.GroupRecords;
 import io.barnabas.feature.transaction.rules.TransactionRecords;
@@ -31,10 +30,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Checks whether a broker's heap is enough for the state of its producers and coordinators, also when another broker fails. */
+/**
+ * Checks whether a broker's heap is enough for the state of its producers and coordinators, also when another broker fails. It reads the
+ * coordinators' logs for that, so it also finds their damage.
+ */
 final class HeapCheck {
     private static final Map<String, RecordSerde> COORDINATOR_TOPICS = Map.of(
             InternalTopics.GROUP_METADATA, new RecordSerde(GroupRecords::newKey, GroupRecords::newValue),
@@ -53,6 +56,10 @@ final class HeapCheck {
 
     /** The numbers of producers that the running broker has reported. */
     private final Map<TopicPartition, Long> reportedProducers = new HashMap<>();
+
+    // The first damage, and the first part that was not read, of each coordinator's log.
+    private final Map<Path, String> damaged = new TreeMap<>();
+    private final Map<Path, String> skipped = new TreeMap<>();
 
     HeapCheck(int brokerId, List<Path> logDirs, List<Partition> partitions, Time time) {
         this.time = time;
@@ -121,9 +128,14 @@ final class HeapCheck {
                     producers += reportedProducers.containsKey(name) ? reportedProducers.get(name) : inSnapshot(folder);
                     if (serde != null) {
                         int leader = replica.assignment().replicas().get(0);
-                        bytesByLeader.merge(leader, CoordinatorLogScan.heapBytes(folder, serde, isLate), Long::sum);
+                        long bytes = CoordinatorLogScan.heapBytes(
+                                folder, serde, isLate, part -> skipped.putIfAbsent(folder, part));
+                        bytesByLeader.merge(leader, bytes, Long::sum);
                     }
-                } catch (IOException | CorruptRecordException | InvalidRecordException | SchemaException e) {
+                } catch (IOException | CorruptRecordException e) {
+                    if (serde != null) {
+                        (e instanceof IOException ? skipped : damaged).put(folder, e.getMessage());
+                    }
                     uncounted.add(folder + ": " + e.getMessage());
                 }
             }
@@ -141,6 +153,18 @@ final class HeapCheck {
         bytesByLeader.remove(brokerId);
         long failoverBytes = bytesByLeader.values().stream().reduce(0L, Math::max);
         findings.add(judge(producers, ownBytes, failoverBytes, heapBytes));
+    }
+
+    /** Reports the coordinators' logs that {@link #run} has found damaged, or has not read completely. */
+    void records(List<Finding> findings) {
+        damaged.forEach((folder, damage) -> findings.add(Finding.fail(
+                "A coordinator could not load " + folder + ": " + damage,
+                "Run this check on another in-sync replica's broker. If that log is intact, stop this broker, move the"
+                        + " folder out of the log directory, and start the broker. It copies the log anew.")));
+        ClusterCheck.firstOf(skipped.entrySet().stream()
+                        .map(log -> log.getKey().getFileName() + " (" + log.getValue() + ")")
+                        .toList())
+                .ifPresent(logs -> findings.add(Finding.warn("Not checked completely: " + logs)));
     }
 
     private static long inSnapshot(Path folder) throws IOException {

@@ -79,7 +79,11 @@ final class Preflight {
         boolean known = cluster != null && brokerId != null;
         check("stored", known, "the settings in ZooKeeper can be used", this::storedSettings);
         ZnodeCheck znodes = known ? new ZnodeCheck(cluster, brokerId, config) : null;
-        check("znodes", known, "the settings of topics, quotas, users and ACLs can be used", found -> znodes.run(found));
+        check(
+                "znodes",
+                known,
+                "the settings of topics, quotas, users and ACLs can be used",
+                found -> znodes.run(found));
         check("format", known, "no message format before 0.11 is in effect", found -> znodes.formats(found));
         check("plugins", config != null, "none is configured", found -> new PluginCheck(config, found).run());
         if (config != null && config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
@@ -112,6 +116,7 @@ final class Preflight {
                 "all running brokers accept requests from this broker",
                 found -> cluster.brokers().forEach(broker -> protocol(broker, found)));
         check("heap", known, "is enough", found -> heap.run(heapBytes, cluster.isLive(brokerId), found));
+        check("records", known, "of groups and transactions are intact", found -> heap.records(found));
         check("cluster", known, "is healthy, and stays available without broker " + brokerId, found -> new ClusterCheck(
                         cluster, brokerId, config.minInsyncReplicas())
                 .run(found));

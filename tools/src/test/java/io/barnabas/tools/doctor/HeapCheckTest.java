@@ -100,9 +100,25 @@ class HeapCheckTest {
         offsets(0, 1, 1);
         Path folder = logDir.resolve("__consumer_offsets-0");
 
-        var late = assertThrows(IOException.class, () -> CoordinatorLogScan.heapBytes(folder, SERDE, () -> true));
+        var late = assertThrows(
+                IOException.class, () -> CoordinatorLogScan.heapBytes(folder, SERDE, () -> true, part -> {}));
 
         assertEquals("reading all logs takes too long", late.getMessage());
+    }
+
+    @Test
+    void shouldSkipASegmentThatVanishes() throws IOException {
+        // Given
+        offsets(0, 1, 1);
+        Path folder = logDir.resolve("__consumer_offsets-0");
+        Path segment = folder.resolve("00000000000000000000.log");
+        List<String> skipped = new ArrayList<>();
+
+        // When: it is deleted after the listing
+        CoordinatorLogScan.heapBytes(folder, SERDE, () -> !segment.toFile().delete(), skipped::add);
+
+        // Then
+        assertEquals(List.of("00000000000000000000.log was deleted meanwhile"), skipped);
     }
 
     @Test
@@ -110,7 +126,8 @@ class HeapCheckTest {
         int count = CoordinatorLogScan.MAX_KEYS + 10_000;
         offsets(0, count, 1);
 
-        long bytes = CoordinatorLogScan.heapBytes(logDir.resolve("__consumer_offsets-0"), SERDE, () -> false);
+        long bytes =
+                CoordinatorLogScan.heapBytes(logDir.resolve("__consumer_offsets-0"), SERDE, () -> false, part -> {});
 
         assertEquals(120.0, (double) bytes / count, 2.0);
     }

@@ -5,10 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.OffsetCommitValue;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.coordinator.common.CoordinatorRecord;
+import io.barnabas.feature.group.rules.common.GroupRecords;
+import io.barnabas.server.coordinator.runtime.RecordSerde;
 import io.barnabas.tools.doctor.Finding.Verdict;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.curator.framework.CuratorFramework;
@@ -85,9 +95,62 @@ class PreflightOfOldClusterTest {
             throws Exception {
         put("/config/topics/t", "{`config`:{`message.format.version`:`" + ofTopic + "`}}");
 
-        Finding finding = preflight("format", "inter.broker.protocol.version=" + protocol, "log.message.format.version=" + ofBroker);
+        Finding finding = preflight(
+                "format", "inter.broker.protocol.version=" + protocol, "log.message.format.version=" + ofBroker);
 
         assertEquals(verdict, finding.verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "good good, true, OK",
+        "good zeros, true, OK",
+        "good half, true, WARN",
+        "good half zeros, true, WARN",
+        "good half, false, FAIL",
+        "flipped good, true, FAIL",
+        "good flipped, true, FAIL",
+        "flipped good zeros, true, FAIL",
+        "good zeros good, true, FAIL",
+        "good good early, true, FAIL"
+    })
+    void shouldTellDamageFromAnUnfinishedBatch(String parts, boolean isActive, Verdict verdict) throws Exception {
+        // Given
+        put("/brokers/topics/__consumer_offsets", "{`version`:1,`partitions`:{`0`:[1]}}");
+        Path folder = Files.createDirectory(work.resolve("__consumer_offsets-0"));
+        try (OutputStream segment = Files.newOutputStream(folder.resolve("00000000000000000000.log"))) {
+            long offset = 0;
+            for (String part : parts.split(" ", -1)) {
+                segment.write(bytesOf(part, offset++));
+            }
+        }
+        if (!isActive) {
+            Files.createFile(folder.resolve("00000000000000000009.log"));
+        }
+
+        // When
+        Finding finding = preflight("records");
+
+        // Then
+        assertEquals(verdict, finding.verdict(), finding::text);
+    }
+
+    private static byte[] bytesOf(String part, long offset) {
+        RecordSerde serde = new RecordSerde(GroupRecords::newKey, GroupRecords::newValue);
+        CoordinatorRecord commit = GroupRecords.offsetCommit("g", new TopicPartition("t", 0), new OffsetCommitValue());
+        RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE);
+        builder.append(0, serde.writeKey(commit), serde.writeValue(commit));
+        ByteBuffer built = builder.build().buffer();
+        int size = built.remaining();
+        ByteBuffer batch = ByteBuffer.allocate(size).put(built).putLong(0, offset);
+        return switch (part) {
+            case "zeros" -> new byte[1_000];
+            case "half" -> Arrays.copyOf(batch.array(), size / 2);
+            case "flipped" ->
+                batch.put(size - 3, (byte) (batch.get(size - 3) ^ 1)).array();
+            case "early" -> batch.putLong(0, 0).array();
+            default -> batch.array();
+        };
     }
 
     private void put(String path, String data) throws Exception {
