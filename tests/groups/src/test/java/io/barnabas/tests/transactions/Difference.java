@@ -13,6 +13,8 @@ enum Difference {
             "32766 (EMPTY|V1_COMMITTED|V1_ABORTED) INIT (PREVIOUS|OLDER|NEWER)", "PRODUCER_FENCED"),
     /** An end of version 1 has not raised the epoch for its producer. Apache sees a retry, and gives a zombie the current epoch. */
     NO_RETRY_AFTER_VERSION_1("V1_(COMMITTED|ABORTED|TIMED_OUT) (COMMIT_5|ABORT_5|INIT) PREVIOUS", "PRODUCER_FENCED"),
+    /** Apache 4.4.0 answers INVALID_TXN_STATE, and has corrected that since (KAFKA-20785). */
+    COMMIT_AFTER_ABORT(" (ABORTED|ABORTED_EMPTY|TIMED_OUT|FENCED) COMMIT_5 (PREVIOUS|FIRST)", "PRODUCER_FENCED"),
     /** The Java client can leave version 2 in the middle of a transaction whose partitions it has not added. */
     LEAVING_VERSION_2(" (COMMITTED|ABORTED|ABORTED_EMPTY|TIMED_OUT|FENCED) (PRODUCE_11|ABORT_4) CURRENT", "NONE"),
     /** Both refuse the request. We ask for a retry until the transaction is complete, and check the producer then. */

@@ -103,9 +103,10 @@ final class TransactionEnds {
         }
         TransactionMetadata metadata = entry.metadata();
         if (metadata.hasCompleted(request.producer())) {
-            Errors answer = whenEnded(metadata.state(), request.commit());
-            if (answer != Errors.NONE) {
-                return refuse(answer, reply);
+            if (request.commit() != (metadata.state() == TransactionState.COMPLETE_COMMIT)) {
+                // A commit can come after the coordinator's own abort. Kafka Streams recovers from that only if it is
+                // fenced (KAFKA-20785).
+                return refuse(request.commit() ? Errors.PRODUCER_FENCED : Errors.INVALID_TXN_STATE, reply);
             }
             // The coordinator's own abort may have taken the last epoch. An empty abort then gives the producer another
             // id.

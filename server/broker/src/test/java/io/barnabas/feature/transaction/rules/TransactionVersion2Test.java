@@ -69,7 +69,7 @@ class TransactionVersion2Test {
         world.writeAll();
         world.failOver(true);
         assertEquals("100/1", world.endAndRaise("a", FIRST, commit));
-        assertEquals("INVALID_TXN_STATE", world.endAndRaise("a", FIRST, !commit));
+        assertEquals(commit ? "INVALID_TXN_STATE" : "PRODUCER_FENCED", world.endAndRaise("a", FIRST, !commit));
     }
 
     @Test
@@ -169,7 +169,7 @@ class TransactionVersion2Test {
 
         // Then
         assertEquals("PRODUCER_FENCED", world.join("a", FIRST, "t-1"));
-        assertEquals("INVALID_TXN_STATE", world.endAndRaise("a", FIRST, true));
+        assertEquals("PRODUCER_FENCED", world.endAndRaise("a", FIRST, true));
         assertEquals("100/1", world.endAndRaise("a", FIRST, false));
         assertEquals("NONE", world.join("a", SECOND, "t-1"));
     }
