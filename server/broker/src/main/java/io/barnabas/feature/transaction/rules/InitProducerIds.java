@@ -53,7 +53,10 @@ final class InitProducerIds {
                     request.transactionalId(),
                     entry.metadata().producer(),
                     entry.former());
-            return refuse(Errors.PRODUCER_FENCED, reply);
+            return TransactionWrites.refuse(
+                    Errors.PRODUCER_FENCED,
+                    versionOf(request),
+                    error -> reply.accept(ProducerEpochResult.failed(error)));
         }
         if (entry.state().isIdle()) {
             return renew(entry, request, reply);

@@ -124,7 +124,8 @@ final class TransactionEnds {
     }
 
     private static CoordinatorResult refuse(Errors error, Consumer<ProducerEpochResult> reply) {
-        return CoordinatorResult.respond(() -> reply.accept(ProducerEpochResult.failed(error)));
+        return TransactionWrites.refuse(
+                error, TransactionVersion.V2, answer -> reply.accept(ProducerEpochResult.failed(answer)));
     }
 
     private CoordinatorResult raiseEpoch(

@@ -57,7 +57,7 @@ final class TransactionPartitions {
         TransactionEntry entry = transactions.find(transactionalId);
         Errors refusal = whyNotAdded(entry, producer, version);
         if (entry == null || refusal != Errors.NONE) {
-            return CoordinatorResult.respond(() -> reply.accept(refusal));
+            return TransactionWrites.refuse(refusal, version, reply);
         }
         if (entry.state() == TransactionState.ONGOING
                 && entry.metadata().partitions().containsAll(partitions)) {

@@ -1,6 +1,7 @@
 package io.barnabas.feature.transaction.rules;
 
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorTimer;
 import java.util.List;
@@ -13,6 +14,9 @@ import java.util.function.Consumer;
  */
 final class TransactionWrites {
     private static final long LOOK_AGAIN_MS = 100;
+
+    /** No producer can have the empty id, with Apache Kafka either. So its tombstone changes no state and extends no time-out. */
+    private static final String UNUSED_ID = "";
 
     private final Transactions transactions;
     private final TransactionWaits waits;
@@ -44,6 +48,24 @@ final class TransactionWrites {
                     maybeLookAgain(transactionalId, onCommitted, error);
                     reply.accept(asClientError(error));
                 });
+    }
+
+    /**
+     * Refuses a request. In version 2, a producer's transaction begins through the leader of a partition, which may know a newer
+     * coordinator than the producer does. A deposed coordinator must not end that producer because of an outdated state. So a fatal
+     * error waits until a new record is committed, which proves that this broker still leads.
+     *
+     * @param reply gets the error, or a retriable one if the proof fails
+     */
+    static CoordinatorResult refuse(Errors error, TransactionVersion version, Consumer<Errors> reply) {
+        Runnable answer = () -> reply.accept(error);
+        if (version != TransactionVersion.V2 || error.retriable()) {
+            return CoordinatorResult.respond(answer);
+        }
+        return CoordinatorResult.write(
+                List.of(TransactionRecords.tombstone(UNUSED_ID)),
+                answer,
+                failure -> reply.accept(asClientError(failure)));
     }
 
     private void settle(String transactionalId) {

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.TransactionVersion;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -374,5 +376,60 @@ class TransactionVersion2Test {
 
         // Then
         assertEquals(2, retries.get());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldLetTheProducerRetryIfTheCoordinatorCannotProveThatItLeads(boolean resigns) {
+        // Given a coordinator that has missed the beginning of the second transaction
+        commitFirst();
+        world.alone = false;
+        var answer = world.endAndRaiseLater("a", SECOND, true);
+
+        // When
+        if (resigns) {
+            world.resign();
+        }
+        world.waitMs(TransactionWorld.COMMIT_TIMEOUT_MS);
+
+        // Then
+        assertEquals(resigns ? "NOT_COORDINATOR" : "COORDINATOR_NOT_AVAILABLE", answer.get());
+    }
+
+    @Test
+    void shouldNeedTheProofOnlyForTheFatalErrorsOfVersion2() {
+        // Given
+        assertEquals("101/0", world.init("old"));
+        world.appendFailure = Errors.NOT_ENOUGH_REPLICAS;
+
+        // When / Then
+        assertEquals("COORDINATOR_NOT_AVAILABLE", world.endAndRaise("unknown", FIRST, true));
+        assertEquals("COORDINATOR_NOT_AVAILABLE", world.endAndRaise("a", AFTER_OVERFLOW, true));
+        assertEquals("COORDINATOR_NOT_AVAILABLE", world.join("unknown", FIRST, "t-0"));
+        assertEquals("COORDINATOR_NOT_AVAILABLE", world.init("a", 100, 5));
+        assertEquals("NOT_COORDINATOR", world.join("a", SECOND, "t-0"));
+        assertEquals("INVALID_PRODUCER_ID_MAPPING", world.add("unknown", FIRST, "t-0"));
+        assertEquals("PRODUCER_FENCED", world.init("old", 101, 5));
+    }
+
+    @Test
+    void shouldNotDisturbTheSuccessorWhileAZombieWaitsForTheProof() {
+        // Given
+        commitFirst();
+        world.join("a", SECOND, "t-0");
+        world.waitMs(60_000);
+        world.alone = false;
+
+        // When
+        var answer = world.endAndRaiseLater("a", FIRST, true);
+
+        // Then
+        assertEquals(TransactionWorld.WAITING, answer.get());
+        assertEquals("NONE", world.join("a", SECOND, "t-0"));
+        world.commit();
+        assertEquals("PRODUCER_FENCED", answer.get());
+        world.failOver(true);
+        assertEquals(1, world.shard().size());
+        assertEquals(List.of("a"), world.shard().timedOut(world.nowMs + 1));
     }
 }

@@ -248,9 +248,12 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
 
     /** Ends a transaction of version 2, and returns the next id and epoch or the error. */
     String endAndRaise(String id, ProducerIdAndEpoch producer, boolean commit) {
+        return endAndRaiseLater(id, producer, commit).get();
+    }
+
+    AtomicReference<String> endAndRaiseLater(String id, ProducerIdAndEpoch producer, boolean commit) {
         var request = new EndTransactionRequest(nowMs, id, producer, commit, nextProducerId);
-        return sendRequest((each, reply) -> each.endTransaction(request, result -> reply.accept(text(result))))
-                .get();
+        return sendRequest((each, reply) -> each.endTransaction(request, result -> reply.accept(text(result))));
     }
 
     AtomicReference<String> verifyLater(String id, ProducerIdAndEpoch producer, String... names) {
