@@ -66,6 +66,11 @@ public final class CoordinatorVerifier implements TransactionVerifier, AutoClose
         this.time = time;
         this.durations = metrics.histogram(name("VerificationTimeMs"), MILLISECONDS_PER_MICROSECOND);
         this.failures = metrics.meter(name("VerificationFailureRate"), "failures");
+        metadataCache.addListener((image, delta) -> {
+            if (delta.hasBrokerChanges()) {
+                client.closeOutdated();
+            }
+        });
     }
 
     private static MetricName name(String name) {

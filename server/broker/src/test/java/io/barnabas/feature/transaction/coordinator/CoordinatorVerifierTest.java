@@ -16,6 +16,7 @@ import io.barnabas.common.message.AddPartitionsToTxnResponseData.AddPartitionsTo
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.ApiVersionsResponseData.ApiVersion;
 import io.barnabas.common.message.UpdateMetadataRequestData;
+import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.common.metrics.Histogram;
@@ -437,5 +438,23 @@ class CoordinatorVerifierTest {
 
         // Then
         assertEquals(List.of("a 0 orders-0 INVALID_TXN_STATE"), outcomes);
+    }
+
+    @Test
+    void shouldNotWaitForACoordinatorThatHasLeftTheCluster() {
+        // Given
+        coordinator(1);
+        var alive = new UpdateMetadataRequestData().setLiveBrokers(List.of(new UpdateMetadataBroker().setId(1)));
+        sendRequest("a", 7, 0, ORDERS_0);
+        metadataCache.update(alive);
+        assertFalse(links.get(0).closed);
+
+        // When
+        endPoints.remove(1);
+        coordinator(2);
+
+        // Then
+        assertTrue(links.get(0).closed);
+        assertEquals(List.of("a 0 orders-0 COORDINATOR_NOT_AVAILABLE"), outcomes);
     }
 }
