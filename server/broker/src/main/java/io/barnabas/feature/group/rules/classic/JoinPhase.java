@@ -6,6 +6,7 @@ import io.barnabas.feature.group.rules.common.GroupConfig;
 import io.barnabas.feature.group.rules.common.GroupDecision;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Handles JoinGroup. It decides whether a client may join, and whether that starts a rebalance. */
 final class JoinPhase {
@@ -45,7 +46,7 @@ final class JoinPhase {
             return;
         }
         ClassicGroup group = groups.getOrCreate(join.data().groupId());
-        if (!hasRoomFor(group, join.memberId())) {
+        if (!hasRoomFor(group, join)) {
             reject(group, join);
         } else if (join.isNewMember()) {
             joinNew(decision, group, join);
@@ -71,7 +72,10 @@ final class JoinPhase {
         return groups.hasRoomFor(join) ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE;
     }
 
-    private boolean hasRoomFor(ClassicGroup group, String memberId) {
+    private boolean hasRoomFor(ClassicGroup group, JoinRequest join) {
+        // A static member that has restarted takes the place of its former id.
+        String replaced = join.isNewMember() ? staticMemberId(group, join) : null;
+        String memberId = replaced == null ? join.memberId() : replaced;
         return switch (group.state()) {
             case EMPTY, DEAD -> true;
             // A group can exceed the limit if the limit was reduced later. Then the last members to join are refused.
@@ -79,6 +83,10 @@ final class JoinPhase {
                 isAwaitingJoin(group, memberId) || group.membersAwaitingJoin() < config.maxSize();
             case COMPLETING_REBALANCE, STABLE -> group.has(memberId) || group.size() < config.maxSize();
         };
+    }
+
+    private static @Nullable String staticMemberId(ClassicGroup group, JoinRequest join) {
+        return join.instanceId() == null ? null : group.staticMemberId(join.instanceId());
     }
 
     private static boolean isAwaitingJoin(ClassicGroup group, String memberId) {
@@ -101,7 +109,7 @@ final class JoinPhase {
             return;
         }
         String memberId = newMemberId(join);
-        String replaced = join.instanceId() == null ? null : group.staticMemberId(join.instanceId());
+        String replaced = staticMemberId(group, join);
         if (replaced != null) {
             staticMembers.replace(decision, group, group.member(replaced), memberId, join);
         } else if (join.requiresKnownMemberId()) {
