@@ -388,7 +388,6 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
     /** Deletes all committed offsets of a topic that was deleted. */
     public CoordinatorResult onTopicDeleted(String topic, long nowMs) {
         GroupDecision decision = new GroupDecision(nowMs);
-        stored.forgetName(topic);
         cleanup.dropTopic(decision, topic);
         return decision.result();
     }

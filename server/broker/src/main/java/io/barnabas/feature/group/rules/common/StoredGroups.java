@@ -28,8 +28,6 @@ public final class StoredGroups {
 
     private final CommittedOffsets offsets;
     private final ShardMemory memory;
-    /** Shares the names of topics, because every record has its own copy. */
-    private final Map<String, String> topicNames = new HashMap<>();
 
     public StoredGroups(ShardMemory memory) {
         this.memory = memory;
@@ -114,14 +112,9 @@ public final class StoredGroups {
         }
     }
 
-    private TopicPartition partition(OffsetCommitKey key) {
-        String known = topicNames.putIfAbsent(key.topic(), key.topic());
-        return new TopicPartition(known == null ? key.topic() : known, key.partition());
-    }
-
-    /** Drops the shared name of a deleted topic. */
-    public void forgetName(String topic) {
-        topicNames.remove(topic);
+    /** Shares the topic's name, because every record has its own copy. The JVM drops the name with its last use. */
+    private static TopicPartition partition(OffsetCommitKey key) {
+        return new TopicPartition(key.topic().intern(), key.partition());
     }
 
     /** Returns the last record of each group by group id. */
