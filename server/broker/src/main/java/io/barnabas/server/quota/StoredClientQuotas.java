@@ -19,11 +19,14 @@ public final class StoredClientQuotas implements ConfigChangeListener {
     @GuardedBy("this")
     private CompletableFuture<Void> lastRead = CompletableFuture.completedFuture(null);
 
-    /** The entities that have or had limits. Used on the executor alone. */
+    /** The entities that have settings. Used on the executor alone. */
     private final Set<ConfigEntity> known = new HashSet<>();
 
     /** The entities that changed during the read, whose result may be outdated. Used only on the executor. */
     private final Set<ConfigEntity> changed = new HashSet<>();
+
+    /** Whether a read is running, or has failed and will be repeated. Used only on the executor. */
+    private boolean reading;
 
     /** @param executor runs one task at a time, in order; a task may look up a host name */
     public StoredClientQuotas(ConfigStore store, ClientQuotas quotas, Executor executor) {
@@ -48,25 +51,38 @@ public final class StoredClientQuotas implements ConfigChangeListener {
     @Override
     public synchronized CompletableFuture<Void> onMissedChanges() {
         lastRead = lastRead.exceptionally(failure -> null)
-                .thenCompose(nothing -> CompletableFuture.runAsync(changed::clear, executor))
+                .thenCompose(nothing -> CompletableFuture.runAsync(() -> setReading(true), executor))
                 .thenCompose(nothing -> new QuotaReader(store).all())
                 .thenAcceptAsync(this::apply, executor);
         return lastRead;
     }
 
+    private void setReading(boolean isReading) {
+        reading = isReading;
+        changed.clear();
+    }
+
     private void onChange(ConfigEntity entity, Map<String, String> configs) {
-        changed.add(entity);
-        known.add(entity);
-        quotas.update(entity, configs);
+        if (reading) {
+            changed.add(entity);
+        }
+        update(entity, configs);
     }
 
     private void apply(Map<ConfigEntity, Map<String, String>> stored) {
-        known.addAll(stored.keySet());
-        for (ConfigEntity entity : known) {
-            if (!changed.contains(entity)) {
-                quotas.update(entity, stored.getOrDefault(entity, Map.of()));
-            }
+        Set<ConfigEntity> entities = new HashSet<>(known);
+        entities.addAll(stored.keySet());
+        entities.removeAll(changed);
+        entities.forEach(entity -> update(entity, stored.getOrDefault(entity, Map.of())));
+        setReading(false);
+    }
+
+    private void update(ConfigEntity entity, Map<String, String> configs) {
+        if (configs.isEmpty()) {
+            known.remove(entity);
+        } else {
+            known.add(entity);
         }
-        known.removeIf(entity -> !stored.containsKey(entity) && !changed.contains(entity));
+        quotas.update(entity, configs);
     }
 }

@@ -2,11 +2,13 @@ package io.barnabas.server.quota;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Time;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.metadata.ConfigEntity;
+import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -163,5 +165,25 @@ class StoredClientQuotasTest {
         // Then
         assertTrue(loaded.isDone());
         assertEquals(2, limit("alice", "app"));
+    }
+
+    @Test
+    void shouldForgetAUserWhoseQuotasAreDeleted() {
+        // Given
+        stored.start();
+        WeakReference<ConfigEntity> user = announceLimit("users/alice");
+
+        // When
+        store.announce("users/alice");
+        System.gc();
+
+        // Then
+        assertNull(user.get());
+    }
+
+    private WeakReference<ConfigEntity> announceLimit(String path) {
+        ConfigEntity entity = new ConfigEntity(path);
+        stored.onConfigChange(entity, Map.of("producer_byte_rate", "1"));
+        return new WeakReference<>(entity);
     }
 }
