@@ -87,9 +87,7 @@ public final class ConnectionMetrics {
         Map<String, String> tags = new LinkedHashMap<>();
         tags.put(tag, value);
         tags.put(otherTag, otherValue);
-        AtomicInteger number = processor.kind(tags);
-        number.incrementAndGet();
-        return number;
+        return processor.join(tags);
     }
 
     private static void leave(@Nullable AtomicInteger number) {

@@ -16,7 +16,6 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -177,20 +176,8 @@ public final class NetworkMetrics {
                     .get(i)
                     .ofListeners
                     .forEach((listener, metrics) ->
-                            showKinds(requireNonNull(registry), processorName(listener, thread), metrics));
+                            metrics.showKinds(requireNonNull(registry), processorName(listener, thread)));
         }
-    }
-
-    /** Shows new kinds of connections. */
-    private static void showKinds(Metrics registry, MetricName processor, ProcessorMetrics metrics) {
-        metrics.kinds().forEach((tags, number) -> {
-            Map<String, String> all = new LinkedHashMap<>(tags);
-            all.putAll(processor.tags());
-            MetricName kind = new MetricName(processor.domain(), processor.type(), processor.name(), all);
-            if (registry.get(kind) == null) {
-                registry.readings(kind, new Readings(Map.of("connections", number::get)));
-            }
-        });
     }
 
     private static MetricName processorName(String listener, int thread) {

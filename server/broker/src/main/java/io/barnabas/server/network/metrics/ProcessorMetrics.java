@@ -6,6 +6,7 @@ import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.Readings;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,27 +47,46 @@ final class ProcessorMetrics {
     /** Open connections by what distinguishes them, such as the software of the client. */
     private final Map<Map<String, String>, AtomicInteger> kinds = new ConcurrentHashMap<>();
 
+    /** The kinds that are in the registry. */
+    private Map<MetricName, AtomicInteger> shown = new HashMap<>();
+
     private Meter meter(String name) {
         Meter meter = new Meter(name);
         meters.put(name, meter);
         return meter;
     }
 
-    /** The number of connections of this kind, for the caller to change. It is not shown if there are too many kinds. */
-    AtomicInteger kind(Map<String, String> tags) {
+    /**
+     * Counts a connection of this kind. At the limit, the kinds without connections make room. If there are none, this one is not shown.
+     *
+     * @return the number that the caller decrements when the connection ends
+     */
+    synchronized AtomicInteger join(Map<String, String> tags) {
         AtomicInteger number = kinds.get(tags);
         if (number == null) {
             number = new AtomicInteger();
-            if (kinds.size() < MAX_KINDS) {
+            if (kinds.size() < MAX_KINDS || kinds.values().removeIf(each -> each.get() == 0)) {
                 kinds.put(tags, number);
             }
         }
+        number.incrementAndGet();
         return number;
     }
 
-    /** All kinds. They are never removed. */
-    Map<Map<String, String>, AtomicInteger> kinds() {
-        return kinds;
+    /** Shows new kinds of connections, and removes the dropped ones. Only one thread may call it. */
+    void showKinds(Metrics registry, MetricName processor) {
+        Map<MetricName, AtomicInteger> current = new HashMap<>();
+        kinds.forEach((tags, number) -> {
+            Map<String, String> all = new LinkedHashMap<>(tags);
+            all.putAll(processor.tags());
+            MetricName kind = new MetricName(processor.domain(), processor.type(), processor.name(), all);
+            current.put(kind, number);
+            if (shown.remove(kind) != number) {
+                registry.readings(kind, new Readings(Map.of("connections", number::get)));
+            }
+        });
+        shown.keySet().forEach(registry::remove);
+        shown = current;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.barnabas.server.network.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.ApiVersionsRequestData;
@@ -13,12 +14,14 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.Readings;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.security.SaslAuthenticateHandler;
 import io.barnabas.server.handler.security.SaslHandshakeHandler;
 import io.barnabas.server.network.TestClient;
 import io.barnabas.server.network.TestSocketServer;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -178,5 +181,36 @@ class NetworkMetricsTest {
             MetricName memory = MetricName.of("kafka.network", "SocketServer", "MemoryPoolAvailable");
             assertTrue((long) ((Gauge) metrics.get(memory)).value() > 0);
         }
+    }
+
+    @Test
+    void shouldReplaceTheKindsOfClientsThatHaveLeft() {
+        try (TestSocketServer broker = TestSocketServer.start()) {
+            // Given
+            NetworkMetrics network = broker.server.metrics();
+            network.register(metrics);
+            connect(network, "staying");
+            for (int i = 1; i < ProcessorMetrics.MAX_KINDS; i++) {
+                connect(network, "old-" + i).onClosed();
+            }
+            network.update();
+
+            // When
+            connect(network, "new");
+            connect(network, "old-1");
+            network.update();
+
+            // Then
+            for (String software : List.of("staying", "new", "old-1")) {
+                assertEquals(1, sum("connections", Map.of("clientSoftwareName", software)), software);
+            }
+            metrics.forEach((name, metric) -> assertFalse(name.tags().containsValue("old-2")));
+        }
+    }
+
+    private static ConnectionMetrics connect(NetworkMetrics network, String software) {
+        ConnectionMetrics connection = network.ofConnection(null, "PLAINTEXT");
+        connection.onClientInformation(new ClientInformation(software, "1"));
+        return connection;
     }
 }
