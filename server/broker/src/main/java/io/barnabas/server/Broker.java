@@ -408,6 +408,7 @@ public final class Broker {
 
     private void followConfigs(ConfigStore store) {
         dynamicConfig.follow(store);
+        replicaManager.addTopicDeletionListener(quotas::onTopicDeleted);
         store.addListener(new ConfigChangeListener() {
             @Override
             public void onConfigChange(ConfigEntity entity, Map<String, String> overrides) {

@@ -45,6 +45,11 @@ public final class ReplicationQuotas {
         follower.markThrottled(topic, ThrottledReplicas.partitionsAt(brokerId, overrides.get(FOLLOWER_REPLICAS)));
     }
 
+    /** Drops the throttles of a deleted topic. Neither its deletion nor a new topic of that name announces a change of settings. */
+    public void onTopicDeleted(String topic) {
+        onTopicConfig(topic, Map.of());
+    }
+
     /**
      * Applies this broker's overrides, with those of all brokers as defaults. As in Apache Kafka, only dynamic settings count,
      * not server.properties.

@@ -111,4 +111,18 @@ class ReplicationQuotaManagerTest {
         assertEquals(Set.of(0, 3), ThrottledReplicas.partitionsAt(1, "0:1, 3:1,4:11,"));
         assertEquals(Set.of(7), ThrottledReplicas.partitionsAt(1, "7:01,8:99999999999"));
     }
+
+    @Test
+    void shouldForgetTheThrottlesOfADeletedTopic() {
+        // Given
+        ReplicationQuotas quotas =
+                new ReplicationQuotas(2, new ReplicationQuotas.Windows(11, 1_000, 11, 1_000), () -> nowMs);
+        quotas.onTopicConfig("a", Map.of("leader.replication.throttled.replicas", "*"));
+
+        // When
+        quotas.onTopicDeleted("a");
+
+        // Then
+        assertTrue(quotas.leader().isIdle());
+    }
 }
