@@ -42,6 +42,9 @@ public final class ControllerContext {
     /** Replicas in failed log directories, by broker. A restarted broker begins without any. */
     private final Map<Integer, Set<TopicPartition>> offlineDirs = new TreeMap<>();
 
+    /** Replicas with damaged logs, by broker. */
+    private final Map<Integer, Set<TopicPartition>> damaged = new HashMap<>();
+
     private final Set<TopicPartition> reassigning = new TreeSet<>();
     private final Set<String> topicsToDelete = new TreeSet<>();
     private final Map<PartitionAndReplica, ReplicaState> deletions = new HashMap<>();
@@ -101,6 +104,10 @@ public final class ControllerContext {
 
     void setReplicasOffline(int brokerId, Set<TopicPartition> offline) {
         offlineDirs.put(brokerId, new TreeSet<>(offline));
+    }
+
+    void setDamaged(int brokerId, Set<TopicPartition> partitions) {
+        damaged.put(brokerId, partitions);
     }
 
     void markForDeletion(String topic) {
@@ -273,12 +280,18 @@ public final class ControllerContext {
         return demoted;
     }
 
-    /** The order in which elections try these replicas: their own, except that those on demoted brokers come last. */
-    List<Integer> demotedLast(List<Integer> replicas) {
-        return demoted.isEmpty()
+    /** Whether the replica has reported a damaged log. As the leader, it would hand over to a whole in-sync replica. */
+    boolean isDamaged(int replica, TopicPartition partition) {
+        return damaged.getOrDefault(replica, Set.of()).contains(partition);
+    }
+
+    /** The order in which elections try these replicas: their own, then those on demoted brokers, and damaged ones last. */
+    List<Integer> electionOrder(List<Integer> replicas, TopicPartition partition) {
+        return demoted.isEmpty() && damaged.isEmpty()
                 ? replicas
                 : replicas.stream()
-                        .sorted(Comparator.comparing(demoted::contains))
+                        .sorted(Comparator.comparing((Integer r) -> isDamaged(r, partition))
+                                .thenComparing(demoted::contains))
                         .toList();
     }
 

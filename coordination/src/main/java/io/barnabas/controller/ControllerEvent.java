@@ -244,6 +244,14 @@ public sealed interface ControllerEvent {
         }
     }
 
+    /** These replicas of the broker, and no others, have damaged logs now. */
+    record DamageReported(int brokerId, Set<TopicPartition> damaged) implements ControllerEvent {
+        @Override
+        public Decision decide(KafkaController controller) {
+            return new Decision(List.of(new ControllerRecord.DamageObserved(brokerId, damaged)), List.of(), List.of());
+        }
+    }
+
     /** These brokers, and no others, are demoted now. */
     record DemotionsChanged(Set<Integer> demoted) implements ControllerEvent {
         @Override

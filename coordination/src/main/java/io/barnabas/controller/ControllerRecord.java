@@ -209,6 +209,13 @@ public sealed interface ControllerRecord {
         }
     }
 
+    record DamageObserved(int brokerId, Set<TopicPartition> damaged) implements Observed {
+        @Override
+        public void replay(ControllerContext context) {
+            context.setDamaged(brokerId, damaged);
+        }
+    }
+
     record DemotionsObserved(Set<Integer> demoted) implements Observed {
         @Override
         public void replay(ControllerContext context) {

@@ -77,6 +77,12 @@ final class LeaderElections {
                     Errors.PREFERRED_LEADER_NOT_AVAILABLE,
                     "The preferred leader of " + partition + " is demoted: see kafka-balance.sh --undemote.");
         }
+        if (!unclean && context.replicas(partition).stream().limit(1).anyMatch(r -> context.isDamaged(r, partition))) {
+            // The balancer would repeat the election after the usual error.
+            return new ApiException(
+                    Errors.KAFKA_STORAGE_ERROR,
+                    "The preferred leader of " + partition + " has a damaged log: see kafka-doctor.sh.");
+        }
         return new ApiException(
                 unclean ? Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE : Errors.PREFERRED_LEADER_NOT_AVAILABLE,
                 "Failed to elect leader for partition " + partition + " under strategy "

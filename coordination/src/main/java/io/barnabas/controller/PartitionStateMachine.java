@@ -40,7 +40,7 @@ final class PartitionStateMachine {
             }
             List<Integer> isr = context.online(context.replicas(partition), partition);
             if (!isr.isEmpty()) {
-                int leader = context.demotedLast(isr).get(0);
+                int leader = context.electionOrder(isr, partition).get(0);
                 records.add(new ControllerRecord.PartitionCreated(partition, written(new LeaderAndIsr(leader, isr))));
             }
         }
@@ -96,7 +96,7 @@ final class PartitionStateMachine {
 
     private Optional<LeaderAndIsr> elect(TopicPartition partition, LeaderAndIsr now, List<Integer> complete) {
         List<Integer> isr = context.online(complete, partition);
-        return Election.offline(context.demotedLast(context.replicas(partition)), isr, r -> true)
+        return Election.offline(context.electionOrder(context.replicas(partition), partition), isr, r -> true)
                 .map(leader -> now.newLeaderAndIsr(leader, isr));
     }
 
@@ -218,7 +218,7 @@ final class PartitionStateMachine {
                 && isr.stream().noneMatch(r -> context.canLead(r, partition));
     }
 
-    /** Elects the preferred leaders that can lead and are not demoted. */
+    /** Elects the preferred leaders that {@link #mayTakeOver may take over}. */
     List<ControllerRecord> electPreferred(Collection<TopicPartition> partitions) {
         return changes(partitions, (partition, now) -> preferredLeader(partition, now)
                 .filter(preferred -> preferred != now.leader())
@@ -226,20 +226,22 @@ final class PartitionStateMachine {
     }
 
     private Optional<Integer> preferredLeader(TopicPartition partition, LeaderAndIsr now) {
-        return Election.preferredReplica(context.replicas(partition), now.isr(), r -> mayTakeOver(r, partition));
+        return Election.preferredReplica(context.replicas(partition), now.isr(), r -> mayTakeOver(r, partition, now));
     }
 
     /** Replaces a demoted leader, if another in-sync replica can take over. The ISR stays as it is. */
     Optional<LeaderAndIsr> handOver(TopicPartition partition, LeaderAndIsr now) {
         return context.demotedBrokers().contains(now.leader())
-                ? Election.offline(context.replicas(partition), now.isr(), r -> mayTakeOver(r, partition))
+                ? Election.offline(context.replicas(partition), now.isr(), r -> mayTakeOver(r, partition, now))
                         .map(now::newLeader)
                 : Optional.empty();
     }
 
-    /** Whether an in-sync replica may replace a leader that has not failed. */
-    private boolean mayTakeOver(int replica, TopicPartition partition) {
-        return context.canLead(replica, partition) && !context.demotedBrokers().contains(replica);
+    /** Whether an in-sync replica may replace a leader that has not failed. A damaged one would hand back to a whole leader. */
+    private boolean mayTakeOver(int replica, TopicPartition partition, LeaderAndIsr now) {
+        return context.canLead(replica, partition)
+                && !context.demotedBrokers().contains(replica)
+                && (!context.isDamaged(replica, partition) || context.isDamaged(now.leader(), partition));
     }
 
     /** Moves leaderships and in-sync memberships away from a broker that is shutting down, if another replica can take over. */
@@ -254,7 +256,7 @@ final class PartitionStateMachine {
             }
             return now.leader() == broker
                     ? Election.controlledShutdown(
-                                    context.demotedLast(context.replicas(partition)),
+                                    context.electionOrder(context.replicas(partition), partition),
                                     now.isr(),
                                     r -> context.isReplicaPresent(r, partition),
                                     leaving)

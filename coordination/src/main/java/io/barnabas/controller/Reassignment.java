@@ -259,7 +259,8 @@ final class Reassignment {
     }
 
     private int elected(ReplicaAssignment next, List<Integer> isr, TopicPartition partition) {
-        return Election.reassign(context.demotedLast(next.replicas()), isr, r -> context.canLead(r, partition))
+        return Election.reassign(
+                        context.electionOrder(next.replicas(), partition), isr, r -> context.canLead(r, partition))
                 .orElse(LeaderAndIsr.NO_LEADER);
     }
 
@@ -335,7 +336,7 @@ final class Reassignment {
         boolean stays = target.contains(now.leader()) && context.isReplicaPresent(now.leader(), partition);
         int leader = stays
                 ? now.leader()
-                : Election.reassign(context.demotedLast(target), isr, r -> context.canLead(r, partition))
+                : Election.reassign(context.electionOrder(target, partition), isr, r -> context.canLead(r, partition))
                         .orElseThrow();
         return now.newLeaderAndIsr(leader, isr);
     }

@@ -21,6 +21,12 @@ public record LeaderAndIsr(
     public static final byte RECOVERING = 1;
 
     /**
+     * The tagged field without data by which a partition in a LeaderAndIsr response says that its log is damaged. Such a replica can be in
+     * sync, but would hand the leadership to a whole one. Apache's controller ignores the field.
+     */
+    public static final int DAMAGED_TAG = 10_000;
+
+    /**
      * The increase of the leader epoch in an election that has not heard from all candidates. So a replica whose log is that many epochs
      * behind knows that the leader may lack acknowledged records, however late it returns.
      */

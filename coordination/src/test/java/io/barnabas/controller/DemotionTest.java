@@ -6,9 +6,11 @@ import static io.barnabas.controller.Transcript.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.ControllerEvent.AutoPreferredReplicaLeaderElection;
 import io.barnabas.controller.ControllerEvent.BrokerChange;
 import io.barnabas.controller.ControllerEvent.ControlledShutdown;
+import io.barnabas.controller.ControllerEvent.DamageReported;
 import io.barnabas.controller.ControllerEvent.DemotionsChanged;
 import io.barnabas.controller.ControllerEvent.HandoversDue;
 import io.barnabas.controller.ControllerEvent.LegacyPreferredElection;
@@ -23,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests elections with demoted brokers. The only partition has the replicas 1, 2 and 3. */
+/** Tests elections with demoted brokers and damaged replicas. The only partition has the replicas 1, 2 and 3. */
 class DemotionTest {
     private static final TopicPartition T0 = new TopicPartition("t", 0);
     private static final List<Integer> ALL = List.of(1, 2, 3);
@@ -112,6 +114,45 @@ class DemotionTest {
 
         assertEquals(new LeaderAndIsr(2, ALL), state(new TopicPartition("new", 0)));
         assertEquals(1, state(new TopicPartition("new", 1)).leader());
+    }
+
+    @Test
+    void shouldElectADamagedPreferredLeaderOnlyWhenItIsRepaired() {
+        // Given
+        start(2, ALL);
+        ReplicaLeaderElection election = new ReplicaLeaderElection(Set.of(T0), false, Map.of());
+
+        // When
+        transcript.on(new DamageReported(1, Set.of(T0)));
+
+        // Then
+        assertEquals(2, leaderAfter(new AutoPreferredReplicaLeaderElection(0)));
+        assertEquals(
+                Errors.KAFKA_STORAGE_ERROR,
+                transcript.controller().electionVerdicts(election).get(T0).error());
+
+        // When / Then
+        transcript.on(new DamageReported(1, Set.of()));
+        assertEquals(1, leaderAfter(new AutoPreferredReplicaLeaderElection(0)));
+    }
+
+    @Test
+    void shouldElectADamagedReplicaOnlyAfterTheDemotedOnes() {
+        start(2, ALL, 3);
+        transcript.on(new DamageReported(1, Set.of(T0)));
+
+        assertEquals(3, leaderAfter(new ControlledShutdown(2, 102)));
+        assertEquals(1, leaderAfter(new BrokerChange(brokers(1))));
+    }
+
+    @Test
+    void shouldHandOverToADamagedReplicaOnlyFromADamagedLeader() {
+        start(2, List.of(1, 2));
+        transcript.on(new DamageReported(1, Set.of(T0)));
+        assertEquals(2, leaderAfter(new DemotionsChanged(Set.of(2))));
+
+        transcript.on(new DamageReported(2, Set.of(T0)));
+        assertEquals(1, leaderAfter(new HandoversDue(transcript.controller().ledByDemotedBrokers())));
     }
 
     @Test

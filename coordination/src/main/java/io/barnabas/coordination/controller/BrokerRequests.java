@@ -1,9 +1,9 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.Uuid;
 import io.barnabas.common.message.LeaderAndIsrResponseData;
 import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrPartitionError;
+import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrTopicError;
 import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.StopReplicaResponseData;
 import io.barnabas.common.protocol.ApiMessage;
@@ -12,14 +12,15 @@ import io.barnabas.controller.ControllerEffect;
 import io.barnabas.controller.ControllerEvent;
 import io.barnabas.coordination.BrokerChannel;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.LeaderAndIsr;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /** Sends the controller's requests to brokers, and turns the responses that matter into events. */
 final class BrokerRequests {
@@ -28,6 +29,9 @@ final class BrokerRequests {
     private final OutstandingRequests outstanding;
     /** The replicas that each broker has last reported as offline. The controller's state lacks those whose events are still queued. */
     private final Map<Integer, Set<TopicPartition>> reportedOffline = new TreeMap<>();
+
+    /** The same for damaged logs. A restart repairs none, so an entry stays until the broker reports otherwise. */
+    private final Map<Integer, Set<TopicPartition>> reportedDamaged = new TreeMap<>();
 
     BrokerRequests(BrokerChannel channel, TermContext term, OutstandingRequests outstanding) {
         this.outstanding = outstanding;
@@ -84,16 +88,31 @@ final class BrokerRequests {
         }
     }
 
-    /** Submits an event if the response shows replicas in a failed log directory (KAFKA_STORAGE_ERROR), or ones that are online again. */
+    /** Submits events if the response shows replicas that are offline (KAFKA_STORAGE_ERROR) or damaged, or that no longer are. */
     private void onLeaderAndIsrResponse(int brokerId, long epoch, LeaderAndIsrResponseData response) {
         // A list, because nearly all responses cause no event.
         List<TopicPartition> online = new ArrayList<>();
         Set<TopicPartition> offline = new TreeSet<>();
-        response.partitionErrors().forEach(error -> sort(error, Optional.of(error.topicName()), online, offline));
-        response.topics().forEach(topic -> {
-            Optional<String> name = name(topic.topicId());
-            topic.partitionErrors().forEach(error -> sort(error, name, online, offline));
+        Set<TopicPartition> damagedBefore = reportedDamaged.getOrDefault(brokerId, Set.of());
+        Set<TopicPartition> damaged = new TreeSet<>(damagedBefore);
+        damaged.removeIf(
+                partition -> !term.kafka().context().replicas(partition).contains(brokerId));
+        forEachPartition(response, (partition, result) -> {
+            if (result.errorCode() == Errors.KAFKA_STORAGE_ERROR.code()) {
+                offline.add(partition);
+            } else if (result.errorCode() == Errors.NONE.code()) {
+                online.add(partition);
+            }
+            if (result.unknownTaggedFields().stream().anyMatch(field -> field.tag() == LeaderAndIsr.DAMAGED_TAG)) {
+                damaged.add(partition);
+            } else {
+                damaged.remove(partition);
+            }
         });
+        if (!damaged.equals(damagedBefore)) {
+            reportedDamaged.put(brokerId, damaged);
+            term.submit(new ControllerEvent.DamageReported(brokerId, damaged));
+        }
         Set<TopicPartition> known = reportedOffline.computeIfAbsent(brokerId, id -> new TreeSet<>());
         if (!offline.isEmpty() || !Collections.disjoint(known, online)) {
             online.forEach(known::remove);
@@ -105,21 +124,14 @@ final class BrokerRequests {
         }
     }
 
-    private Optional<String> name(Uuid topicId) {
-        return term.kafka().context().topicName(topicId);
-    }
-
-    private static void sort(
-            LeaderAndIsrPartitionError error,
-            Optional<String> topic,
-            List<TopicPartition> online,
-            Set<TopicPartition> offline) {
-        topic.map(name -> new TopicPartition(name, error.partitionIndex())).ifPresent(partition -> {
-            if (error.errorCode() == Errors.KAFKA_STORAGE_ERROR.code()) {
-                offline.add(partition);
-            } else if (error.errorCode() == Errors.NONE.code()) {
-                online.add(partition);
-            }
-        });
+    private void forEachPartition(
+            LeaderAndIsrResponseData response, BiConsumer<TopicPartition, LeaderAndIsrPartitionError> action) {
+        for (LeaderAndIsrPartitionError result : response.partitionErrors()) {
+            action.accept(new TopicPartition(result.topicName(), result.partitionIndex()), result);
+        }
+        for (LeaderAndIsrTopicError topic : response.topics()) {
+            term.kafka().context().topicName(topic.topicId()).ifPresent(name -> topic.partitionErrors()
+                    .forEach(result -> action.accept(new TopicPartition(name, result.partitionIndex()), result)));
+        }
     }
 }

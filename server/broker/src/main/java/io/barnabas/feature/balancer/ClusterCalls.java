@@ -20,6 +20,7 @@ import io.barnabas.common.message.DescribeLogDirsRequestData;
 import io.barnabas.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
 import io.barnabas.common.message.DescribeLogDirsResponseData;
 import io.barnabas.common.message.ElectLeadersRequestData;
+import io.barnabas.common.message.ElectLeadersResponseData;
 import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData;
 import io.barnabas.common.protocol.ApiException;
@@ -189,10 +190,13 @@ final class ClusterCalls implements AutoCloseable {
         });
     }
 
-    /** Requests the election of the preferred leaders. The caller sees the outcome in the state of the partitions. */
-    CompletableFuture<?> electPreferred(Set<TopicPartition> partitions) {
+    /**
+     * Requests the election of the preferred leaders, and returns the partitions where that replica is damaged. The caller sees the other
+     * outcomes in the state of the partitions.
+     */
+    CompletableFuture<List<TopicPartition>> electPreferred(Set<TopicPartition> partitions) {
         if (partitions.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+            return CompletableFuture.completedFuture(List.of());
         }
         ApiMessage request = new ElectLeadersRequestData()
                 .setTimeoutMs(TIMEOUT_MS)
@@ -200,7 +204,13 @@ final class ClusterCalls implements AutoCloseable {
                         byTopic(partitions, (topic, indexes) -> new ElectLeadersRequestData.TopicPartitions()
                                 .setTopic(topic)
                                 .setPartitions(indexes)));
-        return toController(request, 2).exceptionally(unanswered -> null);
+        return this.<ElectLeadersResponseData>toController(request, 2)
+                .thenApply(response -> response.replicaElectionResults().stream()
+                        .flatMap(topic -> topic.partitionResult().stream()
+                                .filter(result -> result.errorCode() == Errors.KAFKA_STORAGE_ERROR.code())
+                                .map(result -> new TopicPartition(topic.topic(), result.partitionId())))
+                        .toList())
+                .exceptionally(unanswered -> List.of());
     }
 
     private <T extends ApiMessage> CompletableFuture<T> toController(ApiMessage request, int maxVersion) {

@@ -43,6 +43,9 @@ final class HandoverRunner {
      */
     private final Map<TopicPartition, Long> catchingUpUntilMs = new HashMap<>();
 
+    /** The partitions whose preferred leader the controller has refused as damaged, during the current returns. */
+    private final Set<TopicPartition> damaged = new TreeSet<>();
+
     private MetadataImage seen = MetadataImage.EMPTY;
     /** Whether the controller ignored demotions when it was last read. */
     private boolean reorders;
@@ -66,16 +69,16 @@ final class HandoverRunner {
     List<BalancerHandover> describe(Demotions demotions) {
         Handovers handovers = demotions.equals(stored.demotions())
                 ? current(calls.metadata())
-                : new Handovers(demotions, calls.metadata(), reorders);
+                : new Handovers(demotions, calls.metadata(), reorders, damaged);
         return demotions.brokers().stream()
                 .map(broker -> DescribeBalancerMessages.handover(broker, handovers.progress(broker)))
                 .toList();
     }
 
     private Handovers current(MetadataImage image) {
-        if (latest == null || !latest.isFor(stored.demotions(), image, reorders)) {
+        if (latest == null || !latest.isFor(stored.demotions(), image, reorders, damaged)) {
             // Without demotions no round follows that would release the image.
-            latest = new Handovers(stored.demotions(), isActive() ? image : MetadataImage.EMPTY, reorders);
+            latest = new Handovers(stored.demotions(), isActive() ? image : MetadataImage.EMPTY, reorders, damaged);
         }
         return latest;
     }
@@ -85,6 +88,7 @@ final class HandoverRunner {
         if (!isActive()) {
             seen = MetadataImage.EMPTY;
             catchingUpUntilMs.clear();
+            damaged.clear();
             return CompletableFuture.completedFuture(false);
         }
         MetadataImage image = calls.metadata();
@@ -154,6 +158,7 @@ final class HandoverRunner {
         // The reordering comes first, which leaves an operator's reassignment only one round trip to collide.
         return calls.reassign(orders)
                 .thenCompose(refusals -> calls.electPreferred(elections))
+                .thenAccept(damaged::addAll)
                 .thenCompose(nothing -> stored.change(
                         state -> state.withDemotions(new Demotions(before.demoted(), before.returning(), displaced))))
                 .thenApply(nothing -> !displaced.equals(before.displaced()));
@@ -164,6 +169,9 @@ final class HandoverRunner {
         Demotions before = stored.demotions();
         SortedSet<Integer> returning = new TreeSet<>(before.returning());
         returning.removeIf(broker -> handovers.progress(broker).pending() == 0);
+        if (returning.isEmpty()) {
+            damaged.clear();
+        }
         return stored.change(
                 state -> state.withDemotions(new Demotions(before.demoted(), returning, before.displaced())));
     }

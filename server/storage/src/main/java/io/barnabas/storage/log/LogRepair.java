@@ -56,6 +56,7 @@ public final class LogRepair {
     private volatile ErasureMark erasureMark = ErasureMark.NONE;
     private volatile boolean withheld;
     private volatile boolean markFailed;
+    private volatile boolean damageReported;
 
     LogRepair(
             LogLock lock,
@@ -111,6 +112,13 @@ public final class LogRepair {
     /** Whether records above the log start offset are missing. */
     public boolean hasGaps() {
         return !local.gaps().isEmpty();
+    }
+
+    /** Returns whether the log is damaged, for the controller. Roles are requested until the controller has heard of the damage's end. */
+    public boolean reportDamage() {
+        boolean damaged = hasGaps();
+        damageReported = damaged;
+        return damaged;
     }
 
     /** The offset before the first segment with records, if {@link #skipMissingStart} would pass it; otherwise -1. */
@@ -272,12 +280,16 @@ public final class LogRepair {
 
     /** Whether a later role may end a problem of this log. */
     public boolean awaitsRole() {
-        return hasGaps() || isIncomplete() || withheld || markFailed;
+        return hasGaps() || isIncomplete() || withheld || markFailed || damageReported;
     }
 
-    /** Marks the copy in another log directory as incomplete or withheld if this log is. */
+    /** Marks the copy in another log directory as incomplete or withheld if this log is. The copy also takes over a due report. */
     public void passMarkTo(LogRepair copy) {
         copy.setWithheld(withheld);
+        if (damageReported) {
+            copy.damageReported = true;
+            copy.requestRole();
+        }
         if (isIncomplete()) {
             copy.markIncomplete(incompleteBelow);
         }

@@ -32,6 +32,7 @@ public final class Handovers {
     private final MetadataImage image;
     private final Set<Integer> live;
     private final boolean reorders;
+    private final Set<TopicPartition> damaged;
     private final boolean mayStoreMore;
     private final SortedMap<TopicPartition, PartitionImage> partitions = new TreeMap<>();
     private final Map<TopicPartition, Step> steps = new LinkedHashMap<>();
@@ -63,12 +64,14 @@ public final class Handovers {
      * Finds the partitions that have a replica on one of the brokers concerned, and their steps.
      *
      * @param reorders whether the controller ignores demotions
+     * @param damaged the partitions whose first replica cannot lead. That can last for days, so a return does not wait for them
      */
-    public Handovers(Demotions demotions, MetadataImage image, boolean reorders) {
+    public Handovers(Demotions demotions, MetadataImage image, boolean reorders, Set<TopicPartition> damaged) {
         this.demotions = demotions;
         this.image = image;
         this.live = image.brokers().keySet();
         this.reorders = reorders;
+        this.damaged = Set.copyOf(damaged);
         this.mayStoreMore = storedBytes(demotions.displaced()) < MAX_STORED_BYTES;
         Set<Integer> brokers = demotions.brokers();
         if (!brokers.isEmpty()) {
@@ -86,8 +89,15 @@ public final class Handovers {
     }
 
     /** Whether it was created with these arguments. */
-    public boolean isFor(Demotions otherDemotions, MetadataImage otherImage, boolean otherReorders) {
-        return image == otherImage && reorders == otherReorders && demotions.equals(otherDemotions);
+    public boolean isFor(
+            Demotions otherDemotions,
+            MetadataImage otherImage,
+            boolean otherReorders,
+            Set<TopicPartition> otherDamaged) {
+        return image == otherImage
+                && reorders == otherReorders
+                && demotions.equals(otherDemotions)
+                && damaged.equals(otherDamaged);
     }
 
     /** An estimate, for which a topic's name counts once for each broker. */
@@ -130,7 +140,7 @@ public final class Handovers {
         if (isDemoted(first)) {
             return Step.NONE;
         }
-        if (first == state.leader()) {
+        if (first == state.leader() || damaged.contains(name)) {
             return first.equals(displaced) ? Step.FORGET : Step.NONE;
         }
         if (first.equals(displaced)

@@ -10,6 +10,7 @@ import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrPartition
 import io.barnabas.common.message.LeaderAndIsrResponseData.LeaderAndIsrTopicError;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.protocol.RawTaggedField;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.RestoredEpochs;
 import io.barnabas.partition.Follower;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
 /** Gives partitions the roles that the controller decided on (LeaderAndIsr). One request at a time. */
 public final class LeaderAndIsrApplier {
     private static final Logger LOG = LoggerFactory.getLogger("state.change.logger");
+    private static final short FIRST_TAGGED_VERSION = 4;
     private static final short FIRST_VERSION_BY_TOPIC_ID = 5;
 
     private final int brokerId;
@@ -177,11 +179,15 @@ public final class LeaderAndIsrApplier {
         }
     }
 
-    private static LeaderAndIsrPartitionError partitionError(
-            LeaderAndIsrPartitionState state, Errors error, short version) {
+    private LeaderAndIsrPartitionError partitionError(LeaderAndIsrPartitionState state, Errors error, short version) {
         LeaderAndIsrPartitionError answer = new LeaderAndIsrPartitionError()
                 .setPartitionIndex(state.partitionIndex())
                 .setErrorCode(error.code());
+        TopicPartition tp = new TopicPartition(state.topicName(), state.partitionIndex());
+        if (version >= FIRST_TAGGED_VERSION
+                && logs.repair(tp).filter(LogRepair::reportDamage).isPresent()) {
+            answer.unknownTaggedFields().add(new RawTaggedField(LeaderAndIsr.DAMAGED_TAG, new byte[0]));
+        }
         return version >= FIRST_VERSION_BY_TOPIC_ID ? answer : answer.setTopicName(state.topicName());
     }
 

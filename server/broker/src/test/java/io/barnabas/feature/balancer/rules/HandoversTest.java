@@ -16,6 +16,7 @@ import io.barnabas.feature.balancer.rules.Handovers.Step;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,6 +32,7 @@ class HandoversTest {
 
     private final MetadataCache metadata = new MetadataCache();
     private final SortedMap<TopicPartition, Integer> displaced = new TreeMap<>();
+    private Set<TopicPartition> damaged = Set.of();
 
     @ParameterizedTest
     @CsvSource(
@@ -87,6 +89,17 @@ class HandoversTest {
     }
 
     @Test
+    void shouldNotWaitForAPreferredLeaderThatIsDamaged() {
+        setPartition("12", 2, "12");
+        damaged = Set.of(T0);
+
+        Handovers handovers = handovers(false, "", "1");
+
+        assertEquals(Map.of(), handovers.steps());
+        assertEquals(0, handovers.progress(1).pending());
+    }
+
+    @Test
     void shouldForgetTheOrderOfADeletedPartition() {
         displaced.put(T0, 1);
 
@@ -103,11 +116,12 @@ class HandoversTest {
 
         assertEquals(Map.of(), handovers.steps());
         assertSame(handovers.progress(1), handovers.progress(1));
-        assertTrue(handovers.isFor(demotions, metadata.image(), true));
-        assertFalse(handovers.isFor(Demotions.NONE, metadata.image(), true));
-        assertFalse(handovers.isFor(demotions, metadata.image(), false));
+        assertTrue(handovers.isFor(demotions, metadata.image(), true, damaged));
+        assertFalse(handovers.isFor(Demotions.NONE, metadata.image(), true, damaged));
+        assertFalse(handovers.isFor(demotions, metadata.image(), false, damaged));
+        assertFalse(handovers.isFor(demotions, metadata.image(), true, Set.of(T0)));
         setPartition("123", 1, "123");
-        assertFalse(handovers.isFor(demotions, metadata.image(), true));
+        assertFalse(handovers.isFor(demotions, metadata.image(), true, damaged));
     }
 
     @Test
@@ -124,7 +138,7 @@ class HandoversTest {
 
     private Handovers handovers(boolean reorders, String demoted, String returning) {
         Demotions demotions = new Demotions(new TreeSet<>(ids(demoted)), new TreeSet<>(ids(returning)), displaced);
-        return new Handovers(demotions, metadata.image(), reorders);
+        return new Handovers(demotions, metadata.image(), reorders, damaged);
     }
 
     private void setPartition(String replicas, int leader, String isr) {
