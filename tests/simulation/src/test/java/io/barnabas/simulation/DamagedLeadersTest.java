@@ -20,11 +20,16 @@ import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.client.SimOperator;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A partition whose preferred leader, broker 0, has a damaged log. The leaders are rebalanced every 10 s. */
 @Tag("slow")
@@ -78,6 +83,31 @@ class DamagedLeadersTest {
         // Then
         assertEquals(epoch, state().leaderEpoch());
         assertEquals(Demotions.NONE, demotions());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 2", "3, 0"})
+    void shouldTryEachCorruptReplicaOfACoordinatorOnce(int corruptReplicas, int lastLeader) throws IOException {
+        // Given
+        start("__consumer_offsets");
+        for (int broker = 0; broker < corruptReplicas; broker++) {
+            try (FileChannel file =
+                    FileChannel.open(log(broker).logSegments().get(0).logFile(), StandardOpenOption.WRITE)) {
+                file.write(ByteBuffer.wrap(new byte[] {1}), 300);
+            }
+        }
+
+        // When another broker leads for a while, so that broker 0 loads the log again
+        operator.alter(new AlterBalancerRequestData().setDemote(0));
+        run(10);
+        operator.alter(new AlterBalancerRequestData().setUndemote(0));
+        run(60);
+
+        // Then
+        assertLeaderStays(lastLeader);
+        for (int broker : IDS) {
+            assertEquals(broker < corruptReplicas, log(broker).repair().isCorrupt());
+        }
     }
 
     /** Creates the topic with three segments. Their records have a type that coordinators skip. */

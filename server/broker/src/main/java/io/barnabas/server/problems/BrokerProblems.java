@@ -20,6 +20,7 @@ import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.manager.LogManager;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -105,7 +107,7 @@ public final class BrokerProblems {
                 .setProblems(Stream.of(
                                 List.of(noZooKeeper(), wrongClock()),
                                 List.of(failedDirectories(), hangingDirectories(), fullDirectories()),
-                                List.of(remainingLogs(), gaps(), withheldLogs(), failedKeyCheck()),
+                                List.of(remainingLogs(), gaps(), failedLoads(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(stuckFollowers()),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
@@ -257,6 +259,27 @@ public final class BrokerProblems {
                         tp.topic(),
                         tp + (leads ? " leads." : " waits for a leader that serves."));
             }
+        });
+        return problem;
+    }
+
+    private DescribedProblem failedLoads() {
+        DescribedProblem problem = problem(
+                "Logs that a coordinator cannot load",
+                "While such a replica leads, its groups or transactions are not served, and the broker retries. A"
+                        + " corrupt one leaves the lead to another in-sync replica. If that one is not listed too, stop"
+                        + " this broker, move the partition's folder out of log.dirs, and start it. Otherwise see"
+                        + " \"Damaged files\" in docs/storage.md.");
+        replicas.forEachHosted((tp, hosted) -> {
+            boolean leads = hosted.partition().state() instanceof Leader;
+            logs.getLog(tp)
+                    .map(UnifiedLog::repair)
+                    .filter(repair -> leads || repair.isCorrupt())
+                    .map(LogRepair::loadFailure)
+                    .ifPresent(failure -> add(
+                            problem.setOutage(problem.outage() || leads),
+                            tp.topic(),
+                            tp + ": " + Objects.toString(failure.getMessage(), failure.toString())));
         });
         return problem;
     }

@@ -157,6 +157,18 @@ class BrokerProblemsTest {
     }
 
     @Test
+    void shouldReportAFailedLoadAsAnOutageUntilALoadSucceeds() {
+        broker.lead(List.of(0), 0);
+
+        log.setLoadFailure(new IOException("No descriptors"));
+        assertEquals(List.of("Logs that a coordinator cannot load"), titles());
+        assertTrue(problems.describe().problems().get(0).outage());
+
+        log.setLoadFailure(null);
+        assertEquals(List.of(), titles());
+    }
+
+    @Test
     void shouldReportAClockThatIsAhead() {
         Gauge gauge = (Gauge) broker.metrics.get(MetricName.of("kafka.log", "LogManager", "RetentionWaitsForClock"));
         assertEquals(0, gauge.value());

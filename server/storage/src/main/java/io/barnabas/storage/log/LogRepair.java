@@ -7,6 +7,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.storage.log.index.CorruptIndexException;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.SegmentScan;
@@ -21,6 +22,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +59,7 @@ public final class LogRepair {
     private volatile boolean withheld;
     private volatile boolean markFailed;
     private volatile boolean damageReported;
+    private volatile @Nullable Exception loadFailure;
 
     LogRepair(
             LogLock lock,
@@ -114,9 +117,27 @@ public final class LogRepair {
         return !local.gaps().isEmpty();
     }
 
+    /** The reason why a coordinator's last load of this log has failed, or null. A restart forgets it. */
+    public @Nullable Exception loadFailure() {
+        return loadFailure;
+    }
+
+    void setLoadFailure(@Nullable Exception failure) {
+        loadFailure = failure;
+        if (isCorrupt()) {
+            requestRole();
+        }
+    }
+
+    /** Whether a coordinator's last load has found wrong bytes. Another replica may have the right ones, so that one should lead. */
+    public boolean isCorrupt() {
+        Exception failure = loadFailure;
+        return failure instanceof CorruptRecordException || failure instanceof CorruptIndexException;
+    }
+
     /** Returns whether the log is damaged, for the controller. Roles are requested until the controller has heard of the damage's end. */
     public boolean reportDamage() {
-        boolean damaged = hasGaps();
+        boolean damaged = hasGaps() || isCorrupt();
         damageReported = damaged;
         return damaged;
     }
@@ -280,7 +301,7 @@ public final class LogRepair {
 
     /** Whether a later role may end a problem of this log. */
     public boolean awaitsRole() {
-        return hasGaps() || isIncomplete() || withheld || markFailed || damageReported;
+        return hasGaps() || isCorrupt() || isIncomplete() || withheld || markFailed || damageReported;
     }
 
     /** Marks the copy in another log directory as incomplete or withheld if this log is. The copy also takes over a due report. */

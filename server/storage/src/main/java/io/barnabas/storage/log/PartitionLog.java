@@ -89,6 +89,9 @@ public interface PartitionLog {
      */
     void doubtTail();
 
+    /** Records why a coordinator could not load this log, or null if it could. See {@link LogRepair#isCorrupt}. Takes no lock. */
+    void setLoadFailure(@Nullable Exception failure);
+
     /** Deletes all records. The log continues at this offset. */
     void truncateFullyAndStartAt(long offset);
 

@@ -286,6 +286,10 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
             // Searches share their threads with other directories. KAFKA_STORAGE_ERROR would mean missing segments.
             throw new ApiException(Errors.NOT_LEADER_OR_FOLLOWER, "Log directory " + logDir() + " does not respond");
         }
+        if (timestamp == OffsetQuery.MAX_TIMESTAMP && repair.isCorrupt()) {
+            // As with a gap. Another damaged replica would otherwise hand the lead to this one.
+            throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The log of " + topicPartition() + " is corrupt");
+        }
         return blocking.readFiles("searching for timestamp " + timestamp + " in", () -> {
             long start = timestamp == OffsetQuery.EARLIEST_LOCAL ? localStartOffset() : logStartOffset();
             return reader.search(timestamp, start, epochs);
@@ -377,6 +381,11 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
     @Override
     public void notifyReaders() {
         readListener.run();
+    }
+
+    @Override
+    public void setLoadFailure(@Nullable Exception failure) {
+        repair.setLoadFailure(failure);
     }
 
     @Override

@@ -18,6 +18,7 @@ public abstract class FakePartitionLog implements PartitionLog {
     private volatile Executor slowDisk;
     private volatile Executor diskThreads = Runnable::run;
     private volatile boolean isTailInDoubt;
+    private Exception loadFailure;
     private volatile long localStartOffset;
     private volatile Supplier<CompletableFuture<TierStart>> tierStarts = CompletableFuture::new;
 
@@ -71,8 +72,17 @@ public abstract class FakePartitionLog implements PartitionLog {
     }
 
     @Override
+    public void setLoadFailure(Exception failure) {
+        loadFailure = failure;
+    }
+
+    @Override
     public void doubtTail() {
         isTailInDoubt = true;
+    }
+
+    public Exception loadFailure() {
+        return loadFailure;
     }
 
     public boolean isTailInDoubt() {

@@ -78,6 +78,11 @@ public class ForwardingLog implements PartitionLog {
     }
 
     @Override
+    public void setLoadFailure(Exception failure) {
+        log.setLoadFailure(failure);
+    }
+
+    @Override
     public void doubtTail() {
         log.doubtTail();
     }

@@ -303,6 +303,7 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
             return;
         }
         if (summary != null && load.target().machine().onLoaded(load.epoch())) {
+            load.target().owned().partition().log().setLoadFailure(null);
             settings.meters().loadTimesMs().update(msSince(load.orderedNs()));
             settings.reporter()
                     .onLoaded(
@@ -325,7 +326,13 @@ public final class CoordinatorShards<S extends CoordinatorShard> implements Part
         long backoffMs = BACKOFF.afterFailures(load.attempt());
         settings.reporter().onFailed(load.topicPartition(), backoffMs, why);
         OwnedPartition owned = load.target().owned();
-        owned.executeAlways(() -> load.target().machine().onLoadFailed(load.epoch()));
+        owned.executeAlways(() -> {
+            // After its term, a load may have read a log that was being truncated.
+            if (load.isWanted()) {
+                owned.partition().log().setLoadFailure(why);
+                load.target().machine().onLoadFailed(load.epoch());
+            }
+        });
         Loop.trySchedule(threads.timers(), () -> owned.executeAlways(() -> loadAgain(load)), backoffMs);
     }
 

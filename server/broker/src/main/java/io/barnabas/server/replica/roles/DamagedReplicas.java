@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A log that lacks only its oldest segments follows as it is. They were probably removed to free the disk, which a second copy would
  * fill. It keeps its gap, because as a leader with a higher log start offset it would make the others delete those records.
  *
- * <p>A log that is older than an erasure goes the same way, but is withheld where a damaged one would be served. As the only in-sync
+ * <p>A log that a coordinator has found corrupt also follows as it is. No load has proved yet that the other copies are better.
+ *
+ * <p>A log that is older than an erasure is copied anew too, but is withheld where a damaged one would be served. As the only in-sync
  * replica it keeps the lead, so that no shorter log is elected. Until its new copy is complete, elections see the end of the old log,
  * which is put back if it wins. Thread-safe for different partitions.
  */
@@ -121,11 +123,11 @@ public final class DamagedReplicas {
         if (repair.isIncomplete() && role.leaderId() == brokerId) {
             throw refusal("Its log is being copied anew and is incomplete, so another replica has to lead.");
         }
-        if (!repair.hasGaps() && !repair.isWithheld()) {
+        if (!repair.hasGaps() && !repair.isWithheld() && !repair.isCorrupt()) {
             return log;
         }
         boolean leads = role.leaderId() == brokerId;
-        if (!leads && !repair.isWithheld() && repair.lacksOnlyStart()) {
+        if (!leads && !repair.isWithheld() && (!repair.hasGaps() || repair.lacksOnlyStart())) {
             // After an election, a new survey makes the broker request its role at once. An old one would not.
             surveys.remove(repair);
             aloneSinceMs.remove(repair);
@@ -149,11 +151,7 @@ public final class DamagedReplicas {
             }
         } else if (inSync.contains(Response.WHOLE) || (leads && inSync.contains(Response.STARTS_EARLIER))) {
             aloneSinceMs.remove(repair);
-            throw repair.isWithheld()
-                    ? new ApiException(
-                            Errors.KAFKA_STORAGE_ERROR,
-                            "Its log is older than an erasure, so it leaves the ISR and is copied anew.")
-                    : refusal("Its log lacks segments that another replica has, so it leaves the ISR.");
+            throw refusalToBeInSync(repair);
         }
         if (leads && !repair.isWithheld()) {
             long waitedMs = now - aloneSinceMs.computeIfAbsent(repair, key -> now);
@@ -240,6 +238,19 @@ public final class DamagedReplicas {
 
     private synchronized void updateCleanShutdown() {
         logs.allowCleanShutdown(unmarked.isEmpty());
+    }
+
+    private static ApiException refusalToBeInSync(LogRepair repair) {
+        if (repair.isWithheld()) {
+            return new ApiException(
+                    Errors.KAFKA_STORAGE_ERROR,
+                    "Its log is older than an erasure, so it leaves the ISR and is copied anew.");
+        }
+        return repair.hasGaps()
+                ? refusal("Its log lacks segments that another replica has, so it leaves the ISR.")
+                : new ApiException(
+                        Errors.KAFKA_STORAGE_ERROR,
+                        "Its log is corrupt, so another replica has to lead. See \"Damaged files\" in docs/storage.md");
     }
 
     private static ApiException refusal(String reason) {

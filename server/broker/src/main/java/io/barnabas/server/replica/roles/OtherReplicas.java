@@ -29,7 +29,7 @@ public final class OtherReplicas implements DamagedReplicas.Others {
         this.brokers = brokers;
     }
 
-    /** Whether the replica on that broker has no gaps. Only a log without gaps knows its largest time stamp. */
+    /** Whether the replica on that broker has no gaps and no known corruption. Only such a log knows its largest time stamp. */
     @Override
     public CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp) {
         ListOffsetsTopic topic = new ListOffsetsTopic()

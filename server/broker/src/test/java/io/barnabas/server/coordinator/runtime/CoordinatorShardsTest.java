@@ -1,6 +1,7 @@
 package io.barnabas.server.coordinator.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
@@ -43,6 +44,25 @@ class CoordinatorShardsTest {
 
         // Then
         assertEquals(List.of("NOT_COORDINATOR", "NOT_COORDINATOR", "served"), heard);
+    }
+
+    @Test
+    void shouldTellTheLogWhyItsLastLoadHasFailed() {
+        // Given
+        partition.becomeLeader();
+        partition.appendMarker(1, true);
+        ApiException failure = new ApiException(Errors.KAFKA_STORAGE_ERROR);
+        partition.log.failReads(failure);
+
+        // When / Then
+        partition.loader.run();
+        assertEquals(failure, partition.log.loadFailure());
+
+        // When / Then
+        partition.log.failReads(null);
+        partition.ringTimers();
+        partition.loader.run();
+        assertNull(partition.log.loadFailure());
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.partition.FollowerLog;
 import io.barnabas.partition.LeaderAndIsrState;
@@ -158,6 +159,26 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         assertEquals(0, sendState(0, 0, 1).logStartOffset());
         assertThrows(ApiException.class, () -> sendState(0, 0, 1));
         assertEquals(3, sendState(1, 1).logEndOffset());
+    }
+
+    @Test
+    void shouldGiveUpTheLeadAfterAFailedLoadOnlyIfItsLogIsCorrupt() {
+        // Given a log without gaps
+        UnifiedLog log = manager.getLog(TP).orElseThrow();
+        log.truncateFullyAndStartAt(0);
+        appendThree(log);
+
+        // When / Then
+        log.setLoadFailure(new IOException("No descriptors"));
+        sendState(0, 0, 1);
+        assertEquals(log, sendState(0, 0, 1));
+
+        // When / Then
+        log.setLoadFailure(new CorruptRecordException("Wrong checksum"));
+        sendState(0, 0, 1);
+        assertThrows(ApiException.class, () -> sendState(0, 0, 1));
+        assertEquals(log, sendState(1, 1));
+        assertEquals(log, sendState(1, 0, 1));
     }
 
     @Test
