@@ -89,7 +89,8 @@ class StreamsIT {
     private void countWith(List<String> releases, boolean version2) {
         long seed = Seeds.of("streams.seed");
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
-                BrokerCluster brokers = logs.of(new BrokerCluster(work, zooKeeper, 3))) {
+                BrokerCluster brokers =
+                        logs.of(new BrokerCluster(work, zooKeeper, 3, BrokerCluster.FOUR_NETWORK_THREADS))) {
             cluster = brokers;
             cluster.start(PRODUCT);
             try (ClusterAdmin admin = new ClusterAdmin(cluster);

@@ -77,8 +77,8 @@ class MixedClusterIT {
     /** Broker 1 is the first controller. The other brokers are of both kinds. */
     private void liveTogether(Product first) {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
-                BrokerCluster brokers =
-                        logs.of(new BrokerCluster(work, zooKeeper, 3, "zookeeper.session.timeout.ms=8000"))) {
+                BrokerCluster brokers = logs.of(new BrokerCluster(
+                        work, zooKeeper, 3, BrokerCluster.FOUR_NETWORK_THREADS, "zookeeper.session.timeout.ms=8000"))) {
             cluster = brokers;
             cluster.broker(1).start(first);
             cluster.broker(2).launch(first.other());

@@ -67,6 +67,7 @@ class ReplicationIT {
                         work,
                         zooKeeper,
                         3,
+                        BrokerCluster.FOUR_NETWORK_THREADS,
                         "zookeeper.session.timeout.ms=40000",
                         "replica.lag.time.max.ms=3000",
                         "replica.fetch.wait.max.ms=500"))) {
@@ -106,6 +107,7 @@ class ReplicationIT {
                         work,
                         zooKeeper,
                         3,
+                        BrokerCluster.FOUR_NETWORK_THREADS,
                         "replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector"))) {
             for (ClusterBroker broker : cluster.brokers()) {
                 broker.launch(PRODUCT, "broker.rack=rack-" + broker.id());
@@ -135,8 +137,12 @@ class ReplicationIT {
     @Test
     void shouldGoOnWithOneLogDirectoryWhenTheOtherFails() throws Exception {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
-                BrokerCluster cluster = logs.of(
-                        new BrokerCluster(work, zooKeeper, 3, "replica.high.watermark.checkpoint.interval.ms=1000"))) {
+                BrokerCluster cluster = logs.of(new BrokerCluster(
+                        work,
+                        zooKeeper,
+                        3,
+                        BrokerCluster.FOUR_NETWORK_THREADS,
+                        "replica.high.watermark.checkpoint.interval.ms=1000"))) {
             Path good = cluster.broker(1).dataDir();
             Path bad = work.resolve("data-1-bad");
             cluster.broker(1).launch(PRODUCT, "log.dirs=" + good + "," + bad);

@@ -50,8 +50,8 @@ class StalledLeaderIT {
     @Test
     void shouldRecognizeRepeatedBatchesThatNewerOnesHaveOvertaken() throws Exception {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
-                BrokerCluster cluster =
-                        logs.of(new BrokerCluster(work, zooKeeper, 3, "zookeeper.session.timeout.ms=8000"));
+                BrokerCluster cluster = logs.of(new BrokerCluster(
+                        work, zooKeeper, 3, BrokerCluster.FOUR_NETWORK_THREADS, "zookeeper.session.timeout.ms=8000"));
                 ClusterAdmin admin = new ClusterAdmin(cluster.start(Product.BARNABAS));
                 KafkaProducer<String, String> producer = producer(cluster)) {
             ClusterBroker next = cluster.broker(admin.controller());
