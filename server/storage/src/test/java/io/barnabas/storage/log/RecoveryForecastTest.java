@@ -69,9 +69,18 @@ class RecoveryForecastTest {
 
     @Test
     void shouldEndLikeTheRecoveryAfterCombinedDamage() throws IOException {
+        compare(FIRST_SEED, SEEDS);
+    }
+
+    @Test
+    void shouldNotTakeTheEpochOfACutBatchWhoseOffsetIsZeroed() throws IOException {
+        compare(7_019_632, 1);
+    }
+
+    private void compare(long firstSeed, int seeds) throws IOException {
         List<String> differences = new ArrayList<>();
         int refused = 0;
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             // Given
             SimVolume volume = new SimVolume(Time.SYSTEM);
             fixture = new LogFixture(new SimFileSystem(volume).getPath("/"));
@@ -105,7 +114,7 @@ class RecoveryForecastTest {
         }
         assertEquals(
                 List.of(), differences.subList(0, Math.min(10, differences.size())), differences.size() + " seeds");
-        assertTrue(refused <= 1 + SEEDS / 10, "Too few logs were compared: recovery has refused " + refused);
+        assertTrue(refused <= 1 + seeds / 10, "Too few logs were compared: recovery has refused " + refused);
     }
 
     /** Writes a few segments with transactions, gaps and flushes. Then it stops or kills the log. */

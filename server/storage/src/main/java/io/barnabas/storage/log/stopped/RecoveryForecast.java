@@ -134,7 +134,7 @@ final class RecoveryForecast {
             LogSegment segment = opened.segment();
             TrustedPart.End trusted = trustedPart(segment, recoveryPoint, isClean);
             if (trusted != null) {
-                readFromLastIndexEntry(segment, trusted.offset());
+                readFromLastIndexEntry(segment, trusted);
             }
             TrustedPart.End end = new SegmentScan(segment).forecast(trusted, batch -> onKept(batch, true, base));
             endOffset = end.offset();
@@ -201,11 +201,14 @@ final class RecoveryForecast {
     }
 
     /** Reads the last trusted batches. Recovery skips them, but they have the last epoch, and timestamps that are in no index. */
-    private void readFromLastIndexEntry(LogSegment segment, long end) throws IOException {
+    private void readFromLastIndexEntry(LogSegment segment, TrustedPart.End end) throws IOException {
         OffsetPosition entry = segment.offsetIndex().lastEntry();
         try (StoppedSegment batches = new StoppedSegment(segment.logFile())) {
             batches.seek(entry == null ? 0 : entry.position());
-            while (batches.next() && batches.header().lastOffset() < end) {
+            // No checksum covers an offset, so a batch behind the end can have a lower one.
+            while (batches.next()
+                    && batches.position() < end.position()
+                    && batches.header().lastOffset() < end.offset()) {
                 boolean isValid = batches.load();
                 onKept(batches.header(), isValid, segment.baseOffset());
             }

@@ -37,6 +37,11 @@ public final class StoppedSegment implements Closeable {
         }
     }
 
+    /** The position of the current batch. */
+    int position() {
+        return cursor.position();
+    }
+
     /** Whether nothing follows the current batch. */
     boolean isAtEnd() {
         return cursor.nextPosition() == records.sizeInBytes();
