@@ -197,9 +197,9 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The clock of {{ $labels.instance }} is ahead of ZooKeeper's"
+          summary: "Retention on {{ $labels.instance }} waits for the clock"
           description: >-
-            Records expire by ZooKeeper's time, so they may stay longer and fill the disks. Correct the wrong clock
+            The broker's clock is ahead of ZooKeeper's, or ZooKeeper has not told its time. Records may fill the disks
             (docs/guarantees.md). For the difference: bin/kafka-doctor.sh --bootstrap-server HOST:9092
 
       - alert: KafkaAuditLinesLost
