@@ -109,8 +109,13 @@ class OldZooKeeperIT {
     }
 
     private void assertToolsWork(BrokerCluster cluster, String zooKeeper, String version) {
-        RunningProcess doctor =
-                succeed("kafka-doctor.sh", "--bootstrap-server", cluster.bootstrap(), "--zookeeper", zooKeeper);
+        RunningProcess doctor = succeed(
+                "kafka-doctor.sh",
+                "--timeout-ms=60000",
+                "--bootstrap-server",
+                cluster.bootstrap(),
+                "--zookeeper",
+                zooKeeper);
         assertTrue(doctor.said("is ZooKeeper " + version) && !doctor.said("not checked"), doctor::transcript);
         succeed("zookeeper-backup.sh", "--zookeeper", zooKeeper, "--backup", "cluster.backup");
     }

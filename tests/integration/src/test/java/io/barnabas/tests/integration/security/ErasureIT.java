@@ -304,7 +304,7 @@ public class ErasureIT {
         expect(0, erase("--topic all-restored --key " + person), "Found 10 records", "1,2");
         expect(
                 1,
-                cluster.command("kafka-doctor.sh", "--topic all-restored"),
+                cluster.command("kafka-doctor.sh", "--timeout-ms 30000 --topic all-restored"),
                 "all-restored-0 leads",
                 "--accept-restored");
 

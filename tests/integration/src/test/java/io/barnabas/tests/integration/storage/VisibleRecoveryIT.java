@@ -94,7 +94,8 @@ class VisibleRecoveryIT {
         await("/metrics", 200, "kafka_log_logmanager_remainingsegmentstorecover" + dir);
         await("/", 200, "Logs in recovery on broker 2");
         await("/brokers", 200, broker.dataDir() + " has 1 log left.");
-        RunningProcess doctor = Installation.run(work, "kafka-doctor.sh", "--bootstrap-server", broker.address());
+        RunningProcess doctor =
+                Installation.run(work, "kafka-doctor.sh", "--timeout-ms=20000", "--bootstrap-server", broker.address());
         doctor.awaitExit(LIMIT);
         assertTrue(doctor.said("Logs in recovery on broker 2"), doctor::transcript);
     }

@@ -80,6 +80,7 @@ class FolderStoreIT {
                     Installation.run(
                             work,
                             "kafka-doctor.sh",
+                            "--timeout-ms=30000",
                             "--preflight",
                             broker.properties().toString()),
                     "Mount the folder");

@@ -175,6 +175,7 @@ class S3StoreIT {
                 work,
                 environment,
                 "kafka-doctor.sh",
+                "--timeout-ms=30000",
                 "--preflight",
                 broker.properties().toString());
         doctor.awaitExit(LIMIT);
