@@ -1,7 +1,5 @@
 package io.barnabas.storage.log.index;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -77,19 +75,17 @@ public final class OffsetIndex extends IndexFile {
     /** Returns the first entry at or after {@code position + size}, or null. A read of this size cannot pass its offset. */
     public @Nullable OffsetPosition fetchUpperBound(OffsetPosition from, int size) throws IOException {
         Slot slot = floor(from.offset() - baseOffset());
-        int low = slot == null ? 0 : slot.number();
-        int high = entries() - 1;
+        int next = slot == null ? 0 : slot.number();
         long wanted = (long) from.position() + size;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            if (parse(requireNonNull(entry(middle))).position() < wanted) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
+        // The entry is near, and each step of a binary search would open the file.
+        for (ByteBuffer run = entriesFrom(next); run.hasRemaining(); run = entriesFrom(next)) {
+            for (int at = 0; at < run.limit(); at += ENTRY_SIZE, next++) {
+                if (run.getInt(at + 4) >= wanted) {
+                    return parse(run, at, baseOffset());
+                }
             }
         }
-        Slot bound = entry(low);
-        return bound == null ? null : parse(bound);
+        return null;
     }
 
     /**
