@@ -14,6 +14,8 @@ import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.feature.group.rules.offsets.OffsetAndMetadata;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
 import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.log.index.CorruptIndexException;
+import io.barnabas.storage.log.index.OffsetIndex;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -119,7 +121,23 @@ final class CoordinatorLogScan {
             }
             return verified == records.sizeInBytes()
                     ? Optional.empty()
-                    : Optional.of(new Flaw("has an unfinished batch at byte " + verified, !isLast));
+                    : Optional.of(new Flaw(
+                            "has an unfinished batch at byte " + verified,
+                            !isLast || isIndexedBetween(segment, verified, records.sizeInBytes())));
+        }
+    }
+
+    /** Whether a batch begins between these positions. Then the one before is not being written, but has a damaged length. */
+    private static boolean isIndexedBetween(Path segment, int from, int to) throws IOException {
+        long base = LogFileNames.offset(segment.getFileName().toString());
+        Path index = LogFileNames.file(segment.getParent(), base, LogFileNames.INDEX);
+        try {
+            return !new OffsetIndex(index, base, 0)
+                    .entriesAfter(base, from, to, 1)
+                    .isEmpty();
+        } catch (CorruptIndexException e) {
+            // The broker has just truncated it.
+            return false;
         }
     }
 

@@ -159,7 +159,8 @@ final class HeapCheck {
     void records(List<Finding> findings) {
         damaged.forEach((folder, damage) -> findings.add(Finding.fail(
                 "A coordinator could not load " + folder + ": " + damage,
-                "Run this check on another in-sync replica's broker. If that log is intact, stop this broker, move the"
+                "If the broker has crashed, let it recover first. Otherwise run this check on another in-sync replica's broker."
+                        + " If that log is intact, stop this broker, move the"
                         + " folder out of the log directory, and start the broker. It copies the log anew.")));
         ClusterCheck.firstOf(skipped.entrySet().stream()
                         .map(log -> log.getKey().getFileName() + " (" + log.getValue() + ")")

@@ -112,6 +112,7 @@ class PreflightOfOldClusterTest {
         "good flipped, true, FAIL",
         "flipped good zeros, true, FAIL",
         "good zeros good, true, FAIL",
+        "good long good, true, FAIL",
         "good good early, true, FAIL"
     })
     void shouldTellDamageFromAnUnfinishedBatch(String parts, boolean isActive, Verdict verdict) throws Exception {
@@ -123,6 +124,10 @@ class PreflightOfOldClusterTest {
             for (String part : parts.split(" ", -1)) {
                 segment.write(bytesOf(part, offset++));
             }
+        }
+        if (parts.contains("long")) {
+            ByteBuffer third = ByteBuffer.allocate(8).putInt(2).putInt(2 * bytesOf("good", 0).length);
+            Files.write(folder.resolve("00000000000000000000.index"), third.array());
         }
         if (!isActive) {
             Files.createFile(folder.resolve("00000000000000000009.log"));
@@ -148,6 +153,7 @@ class PreflightOfOldClusterTest {
             case "half" -> Arrays.copyOf(batch.array(), size / 2);
             case "flipped" ->
                 batch.put(size - 3, (byte) (batch.get(size - 3) ^ 1)).array();
+            case "long" -> batch.putInt(8, 1 << 20).array();
             case "early" -> batch.putLong(0, 0).array();
             default -> batch.array();
         };
