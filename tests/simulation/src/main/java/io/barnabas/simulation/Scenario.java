@@ -1,5 +1,6 @@
 package io.barnabas.simulation;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
@@ -107,6 +108,12 @@ public final class Scenario {
             BalancerCast.SETTINGS.forEach(settings::putIfAbsent);
         }
         this.cluster = new SimulatedCluster(seed, size, settings, hooks);
+        if (hasShareGroup && settings.get("log.segment.bytes").equals("2048")) {
+            // With aborted records between the locked ones, a snapshot needs more. A real topic has 100 MiB.
+            cluster.brokers()
+                    .forEach(broker ->
+                            broker.setTopicSettings(InternalTopics.SHARE_GROUP_STATE, Map.of("segment.bytes", "8192")));
+        }
         this.queue = cluster.queue();
         this.random = queue.random();
         cluster.brokers().forEach(broker -> ids.add(broker.id()));
