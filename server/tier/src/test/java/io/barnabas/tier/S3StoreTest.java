@@ -191,6 +191,7 @@ class S3StoreTest {
     /** aws-sdk-java-v2#5850. */
     @Test
     @Tag("thorough")
+    @Timeout(value = 540, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldUploadAGigabyteWithASmallHeap() throws Exception {
         server.createContext("/", this::accept);
         Process upload = new ProcessBuilder(
