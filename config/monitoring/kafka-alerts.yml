@@ -202,6 +202,16 @@ groups:
             The broker's clock is ahead of ZooKeeper's, or ZooKeeper has not told its time. Records may fill the disks
             (docs/guarantees.md). For the difference: bin/kafka-doctor.sh --bootstrap-server HOST:9092
 
+      - alert: KafkaTombstonesHeld
+        expr: kafka_log_logcleanermanager_held_bytes{awaitedBroker!=""} > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} holds {{ $value | humanize }}B of tombstones for broker {{ $labels.awaitedBroker }}"
+          description: >-
+            Compacted logs grow until that broker's replicas are in sync or reassigned (docs/guarantees.md).
+            For the commands: bin/kafka-doctor.sh --bootstrap-server HOST:9092
+
       - alert: KafkaAuditLinesLost
         expr: increase(kafka_server_auditlog_lostlines_total{file!="refusals.log"}[10m]) > 0
         labels: {severity: warning}

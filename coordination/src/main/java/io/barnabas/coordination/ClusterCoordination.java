@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LeaderlessPartition;
 import io.barnabas.metadata.PartitionImage;
 import java.util.List;
@@ -86,6 +87,9 @@ public interface ClusterCoordination extends AutoCloseable {
 
     /** Reads the facts about a partition's election. Empty if the store has another leader epoch of the partition. */
     CompletableFuture<Optional<LeaderlessPartition.Stored>> storedElection(LeaderlessPartition partition);
+
+    /** Reads a partition's leader and ISR, with all changes from before the call. Fails if it has none. */
+    CompletableFuture<LeaderAndIsr> storedLeaderAndIsr(TopicPartition partition);
 
     /** Reads the replicas and the state of partitions. Leaves out those that are missing, or whose topic has another id. */
     CompletableFuture<Map<TopicPartition, PartitionImage>> storedPartitions(Map<TopicPartition, Uuid> topicIds);

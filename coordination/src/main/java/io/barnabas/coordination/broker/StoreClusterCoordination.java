@@ -43,9 +43,11 @@ import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.LogDirEventNotificationZNode;
 import io.barnabas.coordination.znode.PersistentZNodes;
+import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
+import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LeaderlessPartition;
 import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
@@ -219,6 +221,15 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     @Override
     public CompletableFuture<Optional<LeaderlessPartition.Stored>> storedElection(LeaderlessPartition partition) {
         return StoredElections.read(store, partition);
+    }
+
+    @Override
+    public CompletableFuture<LeaderAndIsr> storedLeaderAndIsr(TopicPartition partition) {
+        return store.sync()
+                .thenCompose(synced -> store.get(TopicPartitionZNode.statePath(partition)))
+                .thenApply(node -> TopicPartitionZNode.decode(
+                                partition, node.data(), node.stat().version())
+                        .leaderAndIsr());
     }
 
     @Override

@@ -66,6 +66,7 @@ import io.barnabas.server.replica.waiting.RequestTimer;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.PartitionLog;
+import io.barnabas.storage.log.cleaner.TombstoneHolds;
 import io.barnabas.storage.manager.LogDirWatcher;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -467,6 +468,11 @@ public final class Broker {
 
     public ReplicaManager replicaManager() {
         return replicaManager;
+    }
+
+    /** The holds that this broker's log cleaner must use. */
+    public TombstoneHolds tombstoneHolds() {
+        return features.get(CoreFeatures.ReplicaChecks.class).holds();
     }
 
     public MetadataCache metadataCache() {

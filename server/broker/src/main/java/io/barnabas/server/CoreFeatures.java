@@ -4,6 +4,7 @@ import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.admin.DescribeProblemsHandler;
@@ -13,10 +14,12 @@ import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.problems.BrokerProblems;
+import io.barnabas.server.replica.IsrView;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.StrayLogs;
 import io.barnabas.server.replica.logs.PartitionLogs;
 import io.barnabas.server.replica.roles.OtherReplicas;
+import io.barnabas.storage.log.cleaner.TombstoneHolds;
 import io.barnabas.storage.manager.LogManager;
 import java.util.List;
 import java.util.Optional;
@@ -77,11 +80,12 @@ public final class CoreFeatures {
         }
     }
 
-    /** The search for stray logs, and the report of this broker's problems. */
+    /** The search for stray logs, the holds on tombstones, and the report of this broker's problems. */
     static final class ReplicaChecks implements Feature {
         private final FeatureContext context;
         private final BrokerClient leaders;
         private final StrayLogs strays;
+        private final TombstoneHolds holds;
         private final BrokerProblems problems;
 
         ReplicaChecks(FeatureContext context, PartitionLogs logs, LogManager logManager, ClusterFeatures levels) {
@@ -97,15 +101,28 @@ public final class CoreFeatures {
                     context.coordination()::storedPartitions,
                     leaders::send,
                     context.executors().stateChanges());
+            this.holds = new TombstoneHolds(
+                    new IsrView(
+                            context.brokerId(),
+                            replicas,
+                            context.metadataCache(),
+                            context.coordination()::storedLeaderAndIsr,
+                            () -> context.config().get(BarnabasConfigs.LOG_CLEANER_HOLD_ENABLE)),
+                    context.metrics());
             this.problems = new BrokerProblems(
                     replicas,
                     logManager,
+                    holds::all,
                     context.metadataCache(),
                     context.coordination()::connectionProblem,
                     context.time(),
                     context.coordination()::isRestored,
                     () -> Optional.ofNullable(levels.levels().transactionsObstacle()),
                     context.metrics());
+        }
+
+        TombstoneHolds holds() {
+            return holds;
         }
 
         @Override

@@ -333,6 +333,7 @@ public final class KafkaServer {
         coordination.configStore().addListener((entity, overrides) -> coordination.recordProgress());
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.logs(logManager));
         broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.producers(logManager));
+        ifMade(cleaner, made -> made.useHolds(broker.tombstoneHolds()));
         ifMade(cleaner, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.cleaner(made)));
         ifMade(store, made -> broker.dynamicConfig().addReconfigurable(BrokerReconfigurables.tier()));
         broker.dynamicConfig().addListener(configs -> rewrites.rewriter()

@@ -329,6 +329,7 @@ public final class BrokerConfigs {
     static boolean isDynamic(String name) {
         return BrokerConfigDef.DEF
                 .key(name)
+                .or(() -> BarnabasConfigs.DEF.key(name))
                 .map(key -> key.dynamicMode() != DynamicMode.READ_ONLY)
                 .orElse(BrokerQuotaConfigs.DEF.key(name).isPresent() || name.equals(LogConfigKeys.ENCRYPTION));
     }

@@ -23,6 +23,7 @@ import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogRepair;
 import io.barnabas.storage.log.StrayDir;
 import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.cleaner.TombstoneHolds.Hold;
 import io.barnabas.storage.manager.LogManager;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -60,6 +61,7 @@ public final class BrokerProblems {
 
     private final ReplicaManager replicas;
     private final LogManager logs;
+    private final Supplier<List<Hold>> holds;
     private final MetadataCache metadata;
     private final Supplier<Optional<String>> zooKeeper;
     private final Time time;
@@ -77,6 +79,7 @@ public final class BrokerProblems {
     public BrokerProblems(
             ReplicaManager replicas,
             LogManager logs,
+            Supplier<List<Hold>> holds,
             MetadataCache metadata,
             Supplier<Optional<String>> zooKeeper,
             Time time,
@@ -85,6 +88,7 @@ public final class BrokerProblems {
             Metrics metrics) {
         this.replicas = replicas;
         this.logs = logs;
+        this.holds = holds;
         this.metadata = metadata;
         this.zooKeeper = zooKeeper;
         this.time = time;
@@ -109,7 +113,7 @@ public final class BrokerProblems {
                                 List.of(failedDirectories(), hangingDirectories(), fullDirectories()),
                                 List.of(remainingLogs(), gaps(), failedLoads(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
-                                List.of(stuckFollowers()),
+                                List.of(stuckFollowers(), HeldTombstones.describe(holds.get(), metadata.image())),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
                                 List.of(oldZooKeeper(), unconfirmedSettings(), fullHeap(), unprotectedTransactions()))
                         .flatMap(List::stream)

@@ -21,6 +21,7 @@ import io.barnabas.partition.Batches;
 import io.barnabas.server.replica.ReplicaFixture;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.cleaner.TombstoneHolds.Hold;
 import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.manager.LogManagers;
 import java.io.IOException;
@@ -42,6 +43,7 @@ class BrokerProblemsTest {
     private LogManager logs;
     private UnifiedLog log;
     private BrokerProblems problems;
+    private List<Hold> holds = List.of();
     private boolean isRestored;
     private String transactionsObstacle;
 
@@ -56,6 +58,7 @@ class BrokerProblemsTest {
         problems = new BrokerProblems(
                 broker.manager,
                 logs,
+                () -> holds,
                 broker.metadataCache,
                 Optional::empty,
                 time,
@@ -78,6 +81,43 @@ class BrokerProblemsTest {
 
         update("orders");
         assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldNameHeldTombstonesAndTheReassignmentThatReleasesThem() {
+        update("orders", Uuid.ZERO_UUID, new UpdateMetadataPartitionState().setReplicas(List.of(3, 0)));
+        holds = List.of(new Hold(log.topicPartition(), 500, List.of(3)));
+
+        var problem = problems.describe().problems().get(0);
+
+        assertEquals(
+                "orders-0 holds 500 B for broker 3.", problem.examples().get(0).text());
+        assertEquals(
+                "bin/kafka-balance.sh --bootstrap-server HOST:PORT --drain 3",
+                problem.commands().get(1));
+        assertEquals(
+                "echo '{\"version\":1,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[0]}]}' > release.json",
+                problem.commands().get(3));
+    }
+
+    @Test
+    void shouldNotAdviseToRemoveAReplicaThatRunsOrMayHaveTheOnlyLog() {
+        update("orders");
+        update(
+                "offline",
+                Uuid.ZERO_UUID,
+                new UpdateMetadataPartitionState().setLeader(-1).setReplicas(List.of(3, 0)));
+        holds = List.of(
+                new Hold(new TopicPartition("offline", 0), 3, List.of(3, 0)),
+                new Hold(new TopicPartition("deleted", 0), 2, List.of(3)),
+                new Hold(log.topicPartition(), 1, List.of(0)));
+
+        var problem = problems.describe().problems().get(0);
+
+        assertEquals(
+                "offline-0 holds 3 B for brokers 3, 0.",
+                problem.examples().get(0).text());
+        assertEquals(List.of(), problem.commands());
     }
 
     @Test
@@ -239,6 +279,10 @@ class BrokerProblemsTest {
     }
 
     private void update(String topic, Uuid id) {
+        update(topic, id, new UpdateMetadataPartitionState().setReplicas(List.of(0)));
+    }
+
+    private void update(String topic, Uuid id, UpdateMetadataPartitionState partition) {
         UpdateMetadataRequestData update = new UpdateMetadataRequestData()
                 .setControllerEpoch(1)
                 .setBrokerEpoch(broker.brokerEpoch)
@@ -247,7 +291,7 @@ class BrokerProblemsTest {
                 .add(new UpdateMetadataTopicState()
                         .setTopicName(topic)
                         .setTopicId(id)
-                        .setPartitionStates(List.of(new UpdateMetadataPartitionState().setReplicas(List.of(0)))));
+                        .setPartitionStates(List.of(partition)));
         broker.manager.updateMetadata(update);
     }
 }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The newest record of every key in the map stays, and so do all records newer than the map.
  *   <li>A tombstone, and a marker whose transaction has no data left, stay until the delete horizon of their batch, which
- *       the first cleaning that meets them sets (KIP-534).
+ *       the first cleaning that meets them sets (KIP-534). Unlike Apache's, they also wait for
+ *       {@link CleaningRun#replicatedOffset all replicas}.
  *   <li>The data of aborted transactions is removed.
  *   <li>The last batch of an active producer and the last batch of the cleaned range stay, if necessary without
  *       records.
@@ -68,7 +69,7 @@ public final class BatchCleaner {
      */
     public Optional<RecordBatch> clean(RecordBatch batch) {
         boolean free = batch.isControlBatch() ? transactions.onControlBatch(batch) : transactions.onDataBatch(batch);
-        boolean dropped = free && (!batch.isControlBatch() || hasReachedHorizon(batch));
+        boolean dropped = free && (!batch.isControlBatch() || tryExpire(batch));
         boolean isLast = batch.nextOffset() == run.endOffset() || batch.hasProducerId() && isLastOfProducer(batch);
         if (dropped && !isLast) {
             stats.read(batch.sizeInBytes(), Math.max(0, batch.count()));
@@ -76,20 +77,27 @@ public final class BatchCleaner {
         }
         Decision decision = dropped ? Decision.of(batch) : decide(batch);
         stats.read(batch.sizeInBytes(), decision.records);
-        RecordBatch result = result(batch, decision, isLast, free && batch.isControlBatch());
+        boolean isFreeMarker = free && batch.isControlBatch();
+        RecordBatch result = result(batch, decision, isLast, isFreeMarker);
         if (result != null) {
             stats.written(result.sizeInBytes(), decision.keptRecords);
+            if (decision.keptRecords > 0 && isHeld(batch)) {
+                boolean isAllHeld = isFreeMarker || decision.tombstones == decision.keptRecords;
+                stats.held(
+                        isAllHeld ? result.sizeInBytes() : Math.min(decision.tombstoneKeyBytes, result.sizeInBytes()));
+            }
         }
         return Optional.ofNullable(result);
     }
 
     /**
-     * The number of records, the number that stay (those set in {@link #kept}), and whether one of them is a tombstone.
+     * The number of records, the number that stay (those set in {@link #kept}), and the tombstones among these.
      */
     private static final class Decision {
         private int records;
         private int keptRecords;
-        private boolean tombstones;
+        private int tombstones;
+        private long tombstoneKeyBytes;
 
         /** A decision that keeps no record. */
         static Decision of(RecordBatch batch) {
@@ -99,8 +107,25 @@ public final class BatchCleaner {
         }
     }
 
+    /** Returns whether a tombstone or marker of the batch goes now, and counts it if so. */
+    private boolean tryExpire(RecordBatch batch) {
+        if (!hasReachedHorizon(batch) || isHeld(batch)) {
+            return false;
+        }
+        stats.expired();
+        return true;
+    }
+
     private boolean hasReachedHorizon(RecordBatch batch) {
-        return hasHorizon(batch) && batch.baseTimestamp() <= run.expiryTimeMs();
+        return batch.magic() == RecordBatch.MAGIC_VALUE_V2
+                ? hasHorizon(batch) && batch.baseTimestamp() <= run.expiryTimeMs()
+                : !run.keepOldFormatTombstones();
+    }
+
+    /** Whether the batch's tombstones or its marker wait for a replica. */
+    private boolean isHeld(RecordBatch batch) {
+        return run.replicatedOffset() == CleaningRun.HELD
+                || batch.lastOffset() >= run.replicatedOffset() && hasReachedHorizon(batch);
     }
 
     /** Whether the batch has a valid delete horizon. Earlier versions wrote negative ones when delete.retention.ms was very large. */
@@ -121,7 +146,10 @@ public final class BatchCleaner {
             if (batch.isControlBatch() || shouldRetain(batch, offset, hasKey ? key : null, hasValue)) {
                 kept.set(decision.records);
                 decision.keptRecords++;
-                decision.tombstones |= !hasValue;
+                if (!hasValue) {
+                    decision.tombstones++;
+                    decision.tombstoneKeyBytes += key.limit();
+                }
             }
             decision.records++;
             return true;
@@ -137,11 +165,7 @@ public final class BatchCleaner {
             stats.invalidMessage();
             return false;
         }
-        return offset >= map.get(key) && (hasValue || tombstonesStay(batch));
-    }
-
-    private boolean tombstonesStay(RecordBatch batch) {
-        return batch.magic() == RecordBatch.MAGIC_VALUE_V2 ? !hasReachedHorizon(batch) : run.keepOldFormatTombstones();
+        return offset >= map.get(key) && (hasValue || !tryExpire(batch));
     }
 
     private @Nullable RecordBatch result(RecordBatch batch, Decision decision, boolean isLast, boolean isFreeMarker) {
@@ -149,7 +173,8 @@ public final class BatchCleaner {
         if (decision.keptRecords == 0) {
             return isLast && current ? emptied(batch) : null;
         }
-        boolean setHorizon = current && (decision.tombstones || isFreeMarker) && !hasHorizon(batch);
+        boolean setHorizon =
+                current && (decision.tombstones > 0 || isFreeMarker) && !hasHorizon(batch) && !isHeld(batch);
         if (decision.keptRecords == decision.records && !setHorizon) {
             return batch;
         }

@@ -8,6 +8,8 @@ public final class CleanerStats {
     private long bytesWritten;
     private long messagesWritten;
     private long invalidMessagesRead;
+    private long expiredMessages;
+    private long heldBytes;
 
     /** Counts a batch that was read for the map. */
     void indexed(int bytes) {
@@ -29,6 +31,25 @@ public final class CleanerStats {
     /** Counts a record that was dropped because it has no key. */
     void invalidMessage() {
         invalidMessagesRead++;
+    }
+
+    /** Counts a tombstone or marker that was dropped at its delete horizon. */
+    void expired() {
+        expiredMessages++;
+    }
+
+    /** Counts tombstones or a marker that wait for a replica. */
+    void held(long bytes) {
+        heldBytes += bytes;
+    }
+
+    public long expiredMessages() {
+        return expiredMessages;
+    }
+
+    /** The bytes of the tombstones and markers that wait for a replica. Of those that share a batch with values, only the keys count. */
+    public long heldBytes() {
+        return heldBytes;
     }
 
     public long mapBytesRead() {

@@ -12,9 +12,19 @@ import io.barnabas.common.Durations;
  * @param deleteRetentionMs {@code delete.retention.ms}: how long tombstones and markers stay once they are all that is
  *     left
  * @param keepOldFormatTombstones whether tombstones in batches of magic 0 and 1, which have no delete horizon, stay
+ * @param replicatedOffset the offset below which all replicas are known to have the log. Tombstones and markers from there on stay.
+ *     With {@link #HELD}, they all stay, and get no delete horizon
  */
 public record CleaningRun(
-        long endOffset, long nowMs, long expiryTimeMs, long deleteRetentionMs, boolean keepOldFormatTombstones) {
+        long endOffset,
+        long nowMs,
+        long expiryTimeMs,
+        long deleteRetentionMs,
+        boolean keepOldFormatTombstones,
+        long replicatedOffset) {
+    /** The replicated offset while a replica is out of sync. */
+    public static final long HELD = -1;
+
     /** The delete horizon for tombstones that this cleaning sees first, in ms since the epoch. */
     long deleteHorizonMs() {
         return nowMs + Durations.bounded(deleteRetentionMs);

@@ -80,6 +80,69 @@ class BatchCleanerTest {
     }
 
     @Test
+    void shouldRemoveValuesButSetNoHorizonWhileAReplicaIsOutOfSync() {
+        // Given
+        log.append("a=1", "bb=1", "ccc=1");
+        RecordBatch tombstone = log.append("a");
+        log.append("bb", "ccc", "d=1");
+        log.append(7, true, Compression.NONE, "d=aborted");
+        log.endTransaction(7, false);
+        RecordBatch marker = log.batches.get(4);
+        log.lastRecords.clear();
+        log.replicatedOffset = CleaningRun.HELD;
+
+        // When
+        clean(clean(0));
+
+        // Then
+        assertEquals(List.of("3:a", "4:bb", "5:ccc", "6:d=1"), log.records());
+        assertSame(marker, log.batches.get(2));
+        assertTrue(log.batches.stream().noneMatch(RecordBatch::hasDeleteHorizonMs));
+        assertEquals(tombstone.sizeInBytes() + "bbccc".length() + marker.sizeInBytes(), log.stats.heldBytes());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 0", "0, 0", "1, 1", "2, 1", "3, 2"})
+    void shouldDropOnlyWhatAllReplicasHaveHadAtItsHorizon(long replicatedOffset, int dropped) {
+        // Given a tombstone at offset 0 and a marker at 2, with their horizons
+        log.append("a");
+        log.append(7, true, Compression.NONE, "b=1");
+        log.endTransaction(7, true);
+        log.append("b=2");
+        log.lastRecords.clear();
+        log.replicatedOffset = 0;
+        clean(clean(0));
+        assertEquals(0, log.stats.heldBytes());
+        List<RecordBatch> before = List.copyOf(log.batches);
+
+        // When
+        log.replicatedOffset = replicatedOffset;
+        log.clean(log.end, log.end, map, NOW + CompactedLog.DELETE_RETENTION_MS);
+
+        // Then
+        assertEquals(before.subList(dropped, 3), log.batches);
+        assertEquals(dropped, log.stats.expiredMessages());
+        assertEquals(
+                before.subList(dropped, 2).stream()
+                        .mapToInt(RecordBatch::sizeInBytes)
+                        .sum(),
+                log.stats.heldBytes());
+    }
+
+    @Test
+    void shouldHoldTombstonesOfTheOldFormatsAndNotCountAnEmptyBatch() {
+        RecordBatch tombstones = log.appendLegacy((byte) 1, Compression.of(CompressionType.GZIP), "a", "b");
+        log.append(7, false, Compression.NONE, "c=1");
+        log.append("c=2");
+        log.replicatedOffset = CleaningRun.HELD;
+
+        clean(0);
+
+        assertEquals(List.of("0:a", "1:b", "3:c=2"), log.records());
+        assertEquals(tombstones.sizeInBytes(), log.stats.heldBytes());
+    }
+
+    @Test
     void recordsAboveTheMapStayAndTheNextCleaningGoesOnThere() {
         log.append("a=1", "b=1", "a=2");
         log.append("c=1", "a=3", "c=2");

@@ -27,6 +27,7 @@ final class CompactedLog {
     final Map<Long, LastRecord> lastRecords = new HashMap<>();
     List<AbortedTxn> aborted = new ArrayList<>();
     CleanerStats stats = new CleanerStats();
+    long replicatedOffset = Long.MAX_VALUE;
     long deleteRetentionMs = DELETE_RETENTION_MS;
     private final Map<Long, Long> open = new HashMap<>();
     private final Map<Long, Integer> sequences = new HashMap<>();
@@ -138,7 +139,7 @@ final class CompactedLog {
         CleanedTransactions transactions = new CleanedTransactions();
         transactions.addAborted(aborted);
         BatchCleaner cleaner = new BatchCleaner(
-                new CleaningRun(limit, nowMs, nowMs, deleteRetentionMs, false),
+                new CleaningRun(limit, nowMs, nowMs, deleteRetentionMs, false, replicatedOffset),
                 map,
                 transactions,
                 lastRecords,

@@ -19,6 +19,7 @@ import io.barnabas.common.metrics.NamedGauge;
 import io.barnabas.console.metrics.MetricsPage;
 import io.barnabas.coordination.zookeeper.EmbeddedZooKeeper;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.Broker;
 import io.barnabas.server.KafkaServer;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.network.SocketServer;
@@ -215,11 +216,12 @@ final class MetricsCluster implements AutoCloseable {
         }
     }
 
-    /** Registers the metrics that would need a plugin, an encrypted topic, a rolled segment, or each kind of failed request. */
+    /** Registers the metrics that would need a plugin, an encrypted topic, a rolled segment, a hold, or each kind of failed request. */
     private void addMetricsOfUse() throws ReflectiveOperationException {
         ((PluginHost) get(broker, "plugins")).plugin("com.example.Plugin");
         call(create("io.barnabas.feature.tier.store.TierMetrics", metrics), "onCopy", TOPIC);
         call(create("io.barnabas.feature.encryption.TopicGauges", metrics), "show", Map.of(TOPIC, true));
+        call(((Broker) get(broker, "broker")).tombstoneHolds(), "addGauge", 3);
         String replica = "io.barnabas.server.replica.traffic.";
         Object traffic = create(replica + "TopicTraffic", TOPIC, create(replica + "BrokerTraffic", metrics));
         for (Object metric : Class.forName(replica + "TrafficMetric").getEnumConstants()) {

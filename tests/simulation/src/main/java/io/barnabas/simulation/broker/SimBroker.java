@@ -524,7 +524,7 @@ public final class SimBroker {
 
     /** Lets the log cleaner compact the dirtiest log, if one is due. */
     public void cleanOnce() {
-        storage.cleanOnce();
+        storage.cleanOnce(broker.tombstoneHolds());
     }
 
     /** Makes all records of the compacted logs due for compaction. */

@@ -18,6 +18,7 @@ import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogCleaner;
+import io.barnabas.storage.log.cleaner.TombstoneHolds;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.manager.LogEnvironment;
 import io.barnabas.storage.manager.LogManager;
@@ -109,7 +110,8 @@ final class SimStorage {
     }
 
     /** Compacts the dirtiest log, if one is due. */
-    void cleanOnce() {
+    void cleanOnce(TombstoneHolds holds) {
+        cleaner.useHolds(holds);
         cleaner.newWorker(0).doWork();
         if (!cleaner.uncleanablePartitions().isEmpty() && !hasOfflineDirectory()) {
             throw new IllegalStateException(process + " cannot clean " + cleaner.uncleanablePartitions());

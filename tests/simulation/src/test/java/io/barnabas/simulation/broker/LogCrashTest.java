@@ -24,6 +24,7 @@ import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.simulation.world.SimTime;
+import io.barnabas.storage.log.cleaner.TombstoneHolds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -240,7 +241,7 @@ class LogCrashTest {
                         committedEnd = log.logEndOffset();
                         log.updateHighWatermark(committedEnd);
                     }
-                    storage.cleanOnce();
+                    storage.cleanOnce(TombstoneHolds.withoutReplicas());
                 }
                 case 11 -> appendAcrossEpochs(log);
                 default -> log.appendAsFollower(batch(log.logEndOffset(), leaderEpoch));

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Settings that Apache Kafka does not have. Its brokers ignore them with a warning, so that one server.properties serves
- * both kinds; tools that describe a broker leave them out, as Apache's do. Only that file may set them.
+ * both kinds; tools that describe a broker leave them out, as Apache's do. Only that file may set them, unless they are marked
+ * as dynamic.
  */
 public final class BarnabasConfigs {
     public static final ConfigKey<Boolean> ALLOW_UNSIGNED_TOKENS = bool(
@@ -48,6 +49,13 @@ public final class BarnabasConfigs {
                     "Milliseconds for which a partition without a leader waits for its last in-sync replica and its other"
                             + " candidates, once enough of them have reported their logs.")
             .between(0, 604_800_000);
+    public static final ConfigKey<Boolean> LOG_CLEANER_HOLD_ENABLE = bool(
+                    "barnabas.log.cleaner.hold.enable",
+                    true,
+                    MEDIUM,
+                    "Keep tombstones and transaction markers while a replica is out of sync. Otherwise that replica can"
+                            + " later serve deleted and aborted records.")
+            .clusterWide();
     public static final ConfigKey<Long> LOG_DIR_RESERVED_BYTES = int64(
                     "barnabas.log.dir.reserved.bytes",
                     64L * 1024 * 1024,
@@ -191,6 +199,7 @@ public final class BarnabasConfigs {
             FAILURE_DETECTION_PROBES,
             FAILURE_DETECTION_PROBE_INTERVAL_MS,
             ELECTION_CANDIDATE_WAIT_MS,
+            LOG_CLEANER_HOLD_ENABLE,
             LOG_DIR_RESERVED_BYTES,
             TIER_CACHE_BYTES,
             LOG_DIR_TIMEOUT_MS,

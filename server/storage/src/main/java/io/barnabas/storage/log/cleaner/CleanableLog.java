@@ -96,4 +96,9 @@ record CleanableLog(
         return compactionDelayMs > 0 && cleanableBytes > 0
                 || cleanableRatio() > log.config().minCleanableDirtyRatio();
     }
+
+    /** Whether a cleaning is worth it if it can also remove this many bytes of the clean part. */
+    boolean isDueWith(long removableBytes) {
+        return cleanableBytes + removableBytes > totalBytes() * log.config().minCleanableDirtyRatio();
+    }
 }

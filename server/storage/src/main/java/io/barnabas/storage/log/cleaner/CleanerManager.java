@@ -31,6 +31,7 @@ final class CleanerManager {
     /** The logs whose cleaning has failed. */
     private final Set<RewritableLog> uncleanable = ConcurrentHashMap.newKeySet();
 
+    private volatile TombstoneHolds holds = TombstoneHolds.withoutReplicas();
     private volatile double dirtiestRatio;
     private volatile long maxCompactionDelayMs;
     private volatile long lastRunMs;
@@ -52,6 +53,14 @@ final class CleanerManager {
         this.checkpoints = checkpoints;
         this.time = time;
         this.lastRunMs = time.milliseconds();
+    }
+
+    TombstoneHolds holds() {
+        return holds;
+    }
+
+    void useHolds(TombstoneHolds newHolds) {
+        holds = newHolds;
     }
 
     /** The dirty ratio of the dirtiest log when the cleaner last looked for work, 0 to 1. Thread-safe. */
@@ -86,13 +95,14 @@ final class CleanerManager {
         long maxDelayMs = 0;
         CleanableLog filthiest = null;
         uncleanable.removeIf(log -> !isServed(log));
+        holds.forgetIf(log -> !isServed(log) || !log.config().compact());
+        holds.updateGauges();
         for (RewritableLog log : logs.all()) {
             if (isFree(log)) {
                 onVisit.accept(log.logDir());
                 CleanableLog candidate = lookAt(log, now);
                 boolean better = candidate != null
-                        && candidate.totalBytes() > 0
-                        && candidate.isDue()
+                        && isDue(candidate, now)
                         && hasRoomFor(log)
                         && (filthiest == null || candidate.cleanableRatio() > filthiest.cleanableRatio());
                 filthiest = better ? candidate : filthiest;
@@ -113,11 +123,15 @@ final class CleanerManager {
             return takeFilthiest(onVisit);
         }
         onVisit.accept(log.logDir());
-        Optional<CleanableLog> taken = Optional.ofNullable(lookAt(log, now)).filter(CleanableLog::isDue);
+        Optional<CleanableLog> taken = Optional.ofNullable(lookAt(log, now)).filter(again -> isDue(again, now));
         if (taken.isEmpty()) {
             done(log);
         }
         return taken;
+    }
+
+    private boolean isDue(CleanableLog cleanable, long now) {
+        return (holds.poll(cleanable, now) || cleanable.isDue()) && cleanable.totalBytes() > 0;
     }
 
     /**
@@ -252,6 +266,7 @@ final class CleanerManager {
 
     /** Lowers the first dirty offset of a truncated log to the start of its active segment, if it is above that. */
     void onTruncated(RewritableLog log) {
+        holds.forget(log);
         List<LogSegment> segments = log.logSegments();
         long active = segments.get(segments.size() - 1).baseOffset();
         OptionalLong known = checkpoints.get(log.logDir(), log.topicPartition());

@@ -118,13 +118,22 @@ public final class CleanerThread {
         CleaningGuard guard = new CleaningGuard(replacement, stopping, throttler);
         Cleaning.Result result;
         try {
-            result = new Cleaning(id, cleanable, replacement, guard, memory(), time).clean();
+            result = new Cleaning(
+                            id,
+                            cleanable,
+                            replacement,
+                            guard,
+                            memory(),
+                            () -> manager.holds().replicatedOffset(log),
+                            time)
+                    .clean();
         } catch (IOException | RuntimeException e) {
             // Files that are truncated or renamed during a read look damaged. With the lock held, this cannot happen.
             replacement.ifNotAborted(guard::throwIfAborted);
             throw e;
         }
         lastResult = result;
+        manager.holds().onCleaned(log, result.stats().heldBytes(), time.milliseconds());
         // A truncation since the last replacement has already set the clean offset.
         replacement.ifNotAborted(() -> manager.cleaned(log, result.endOffset()));
         LOG.info(

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +40,11 @@ final class Cleaning {
     private final CleanerMemory memory;
     private final SegmentBatches batches;
     private final CleanerStats stats = new CleanerStats();
+    private final LongSupplier replicatedOffset;
     private final Time time;
+
+    /** Whether a replica was out of sync at some time. The rest of the cleaning then holds, so that a flapping one cannot abort it. */
+    private boolean isHeld;
 
     /**
      * The buffers of one thread, reused for each cleaning.
@@ -60,12 +65,14 @@ final class Cleaning {
      */
     record Result(long endOffset, CleanerStats stats, double mapUtilization, long indexMs, long totalMs) {}
 
+    /** @param replicatedOffset the present {@link CleaningRun#replicatedOffset} of the log */
     Cleaning(
             int cleanerId,
             CleanableLog cleanable,
             SegmentReplacement replacement,
             CleaningGuard guard,
             CleanerMemory memory,
+            LongSupplier replicatedOffset,
             Time time) {
         this.cleanerId = cleanerId;
         this.cleanable = cleanable;
@@ -74,6 +81,7 @@ final class Cleaning {
         this.guard = guard;
         this.memory = memory;
         this.batches = new SegmentBatches(memory.ioBytes(), guard);
+        this.replicatedOffset = replicatedOffset;
         this.time = time;
     }
 
@@ -135,6 +143,8 @@ final class Cleaning {
                 to);
         CleanedTransactions transactions = new CleanedTransactions();
         transactions.addAborted(log.abortedTransactions(from, to));
+        // A cleaning that only releases held tombstones has no dirty part.
+        map.updateLatestOffset(Math.min(from, to) - 1);
         OffsetMapBuilder builder = new OffsetMapBuilder(map, from, transactions, stats, memory.buffers());
         for (int i = 0; i < dirty.size(); i++) {
             LogSegment segment = dirty.get(i);
@@ -168,6 +178,7 @@ final class Cleaning {
         CleanedSegment cleaned = new CleanedSegment(
                 replacement.create(first.baseOffset()), ByteBuffer.allocate(memory.ioBytes()), guard);
         Map<Long, LastRecord> lastRecords = log.lastRecordsOfActiveProducers();
+        long expiredBefore = stats.expiredMessages();
         long lastModified = 0;
         for (LogSegment segment : group) {
             lastModified = segment.lastModified();
@@ -188,7 +199,8 @@ final class Cleaning {
                     time.milliseconds(),
                     time.expiryTimeMs(),
                     log.config().deleteRetentionMs(),
-                    retain);
+                    retain,
+                    replicatedOffset());
             cleanInto(
                     cleaned,
                     segment,
@@ -196,6 +208,11 @@ final class Cleaning {
                     transactions);
         }
         cleaned.finish(lastModified);
+        if (replicatedOffset() == CleaningRun.HELD && stats.expiredMessages() > expiredBefore) {
+            // A new replica may have copied a value from the old segments, and would not find its tombstone in the new
+            // one.
+            throw new ReplacementAbortedException("a replica is out of sync now, and may need its tombstones");
+        }
         LOG.info(
                 "Cleaner {}: Swapping in cleaned segment {} for segment(s) {} in log {}",
                 cleanerId,
@@ -203,6 +220,12 @@ final class Cleaning {
                 group,
                 log);
         replacement.replace(cleaned.segment(), group);
+    }
+
+    private long replicatedOffset() {
+        long offset = isHeld ? CleaningRun.HELD : replicatedOffset.getAsLong();
+        isHeld = offset == CleaningRun.HELD;
+        return offset;
     }
 
     private void cleanInto(

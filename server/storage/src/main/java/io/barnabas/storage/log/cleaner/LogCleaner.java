@@ -101,6 +101,11 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
         isIncluded = condition;
     }
 
+    /** Makes tombstones and transaction markers wait for replicas. Call it before the first replicated log is cleaned. */
+    public void useHolds(TombstoneHolds holds) {
+        manager.useHolds(holds);
+    }
+
     /** Starts the threads. */
     public synchronized void start() {
         LOG.info("Starting the log cleaner");

@@ -14,6 +14,7 @@ import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.common.record.compression.BufferSupplier;
+import io.barnabas.storage.compaction.CleaningRun;
 import io.barnabas.storage.compaction.OffsetMap;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogFixture;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CleaningTest {
     private KeyedLog keyed;
+    private LongSupplier replicatedOffset = () -> Long.MAX_VALUE;
     private OffsetMap map = mapFor(10);
 
     @BeforeEach
@@ -61,6 +64,7 @@ class CleaningTest {
                             replacement,
                             new CleaningGuard(replacement, () -> false, throttler),
                             new Cleaning.CleanerMemory(map, 1000, new BufferSupplier(1)),
+                            replicatedOffset,
                             clock.time)
                     .clean();
         }
@@ -82,6 +86,40 @@ class CleaningTest {
         assertEquals(4 * bytes, result.stats().bytesRead());
         assertEquals(3 * bytes, result.stats().bytesWritten());
         assertEquals(0, map.memoryBytes());
+    }
+
+    @Test
+    void shouldNotSwapInASegmentWithoutItsTombstoneAfterAReplicaWasAdded() throws IOException {
+        // Given
+        keyed.configure(Map.of("delete.retention.ms", "0"));
+        keyed.appendTombstone("a");
+        keyed.appendSegments("b");
+        clean(0);
+
+        // When
+        replicatedOffset = List.of(1L, CleaningRun.HELD).iterator()::next;
+
+        // Then
+        assertThrows(ReplacementAbortedException.class, () -> clean(1));
+        assertEquals(2, keyed.records().size());
+    }
+
+    @Test
+    void shouldHoldUntilItsEndOnceAReplicaWasOutOfSync() throws IOException {
+        // Given
+        keyed.configure(Map.of("delete.retention.ms", "0"));
+        List.of("a", "b", "c", "d").forEach(keyed::appendTombstone);
+        clean(0);
+
+        // When a replica is out of sync only as the second segment begins
+        replicatedOffset = List.of(3L, 3L, CleaningRun.HELD, 3L, 3L, 3L).iterator()::next;
+        Cleaning.Result result = clean(3);
+
+        // Then
+        assertEquals(3, result.endOffset());
+        assertEquals(
+                List.of("1:b", "2:c", "3:d"),
+                keyed.records().stream().map(each -> each.substring(0, 3)).toList());
     }
 
     @Test

@@ -76,6 +76,17 @@ final class KeyedLog implements AutoCloseable {
 
     void append(RecordBatchBuilder batch, String key, int valueBytes) {
         batch.append(fixture.now++, key.getBytes(UTF_8), new byte[valueBytes]);
+        append(batch);
+    }
+
+    /** Appends a tombstone that is as large as the other batches. Its key repeats this letter. */
+    void appendTombstone(String letter) {
+        RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE);
+        batch.append(fixture.now++, letter.repeat(LARGE).getBytes(UTF_8), null);
+        append(batch);
+    }
+
+    private void append(RecordBatchBuilder batch) {
         log.appendAsLeader(batch.build(), 0, AppendContext.CLIENT);
         log.updateHighWatermark(log.logEndOffset());
     }

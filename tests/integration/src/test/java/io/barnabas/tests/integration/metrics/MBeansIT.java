@@ -118,6 +118,7 @@ class MBeansIT {
             new Omission("Apache does not detect disks that hang.", "name=HangingLogDirectoryCount"),
             new Omission("Apache does not count stray logs.", "name=StrayLogCount"),
             new Omission("Apache has no restore whose settings need a confirmation.", "name=UnconfirmedLogCount"),
+            new Omission("Apache holds no tombstones for a replica.", "name=held-bytes"),
             new Omission("Apache does not compare its clock with ZooKeeper's.", "name=RetentionWaitsForClock"),
             new Omission("Apache has no balancer.", "type=Balancer,"),
             new Omission("Apache neither encrypts nor erases.", "type=Encryption,", "type=Erasure,"),
