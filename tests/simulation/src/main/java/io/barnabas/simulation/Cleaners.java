@@ -2,7 +2,9 @@ package io.barnabas.simulation;
 
 import io.barnabas.simulation.broker.Hooks;
 import io.barnabas.simulation.broker.SimBroker;
+import io.barnabas.simulation.disk.StoredBatch;
 import io.barnabas.simulation.disk.WatchedLog;
+import io.barnabas.simulation.invariant.CompactedKeepsTheNewest;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.segment.LogSegment;
@@ -32,6 +34,10 @@ final class Cleaners {
         queue.afterMs(random.nextInt(2 * paceMs), "cleaning", () -> {
             List<SimBroker> brokers = cluster.brokers();
             SimBroker broker = brokers.get(random.nextInt(brokers.size()));
+            if (random.nextInt(4) == 0) {
+                // So every fault can last longer than tombstones stay.
+                passRetention();
+            }
             if (broker.isServing()) {
                 clean(broker, 1 + random.nextInt(3));
             }
@@ -40,28 +46,35 @@ final class Cleaners {
     }
 
     /**
-     * Lets {@code delete.retention.ms} pass between two full cleanings on every broker. The first sets the delete horizons, and the
-     * second drops the tombstones. All replicas must be in sync, or they would miss these.
+     * Lets {@code delete.retention.ms} pass between full cleanings on every running broker. A marker needs three: they remove its data,
+     * set its delete horizon, and drop it.
      */
-    void dropTombstones(long retentionMs) {
-        cleanFully();
-        queue.note("delete.retention.ms passes");
-        queue.cleanerTime().step(retentionMs);
-        cleanFully();
+    void dropTombstones() {
+        for (int pass = 0; pass < 3; pass++) {
+            passRetention();
+            for (SimBroker broker : cluster.brokers()) {
+                if (broker.isServing()) {
+                    broker.makeLogsDirty();
+                    clean(broker, broker.logs().open().size());
+                }
+            }
+            // Followers ask ZooKeeper before they drop anything.
+            cluster.run(100);
+        }
     }
 
-    private void cleanFully() {
-        for (SimBroker broker : cluster.brokers()) {
-            broker.makeLogsDirty();
-            clean(broker, broker.logs().open().size());
-        }
+    private void passRetention() {
+        queue.note("delete.retention.ms passes");
+        queue.cleanerTime().step(CompactedKeepsTheNewest.DELETE_RETENTION_MS);
     }
 
     private void clean(SimBroker broker, int maxLogs) {
         Map<WatchedLog, LogSegment> firstSegments = new LinkedHashMap<>();
+        Map<WatchedLog, List<StoredBatch>> batches = new LinkedHashMap<>();
         for (WatchedLog log : broker.logs().open()) {
             if (log.real().config().compact()) {
                 hooks.beforeCleaning(log);
+                batches.put(log, log.files().batches());
                 firstSegments.put(log, log.real().logSegments().get(0));
             }
         }
@@ -76,7 +89,7 @@ final class Cleaners {
         firstSegments.forEach((log, first) -> {
             if (log.real().logSegments().get(0) != first) {
                 hooks.afterCleaning(log);
-                cluster.checker().onCompacted(broker, log);
+                cluster.checker().onCompacted(broker, log, batches.get(log));
             }
         });
         withoutRole.forEach((log, first) -> {

@@ -103,7 +103,7 @@ final class Faults {
             case ALL -> strikeAny(broker);
             case APPEND_ERRORS -> breakAppends(broker);
             case LAST_REPLICA -> strikeLast(broker);
-            case LATE_REQUESTS, TIER -> {}
+            case ABSENCE, LATE_REQUESTS, TIER -> {}
         }
     }
 

@@ -6,6 +6,8 @@ package io.barnabas.simulation;
  */
 enum Focus {
     ALL,
+    /** Only the broker that stays away during a compaction. */
+    ABSENCE,
     APPEND_ERRORS,
     /** The other brokers die, and the last one loses power. */
     LAST_REPLICA,

@@ -26,6 +26,7 @@ public final class Scenario {
     private static final long START_LIMIT_MS = 60_000;
     private static final long MIN_CHAOS_MS = 8_000;
     private static final long MORE_CHAOS_MS = 22_000;
+    private static final long ABSENCE_MS = 4_000;
     private static final long RECOVERY_LIMIT_MS = 180_000;
 
     /** In real time. An event takes microseconds. */
@@ -61,7 +62,7 @@ public final class Scenario {
     private final Clients clients;
     private final boolean hasMembers;
     private final boolean hasShareGroup;
-    private final boolean keepsTombstones;
+    private final boolean restartsInTheEnd;
     private final BalancerCast balancer;
     private final ProtectionCast protection;
     private final Accidents accidents;
@@ -95,11 +96,7 @@ public final class Scenario {
         if (tiers) {
             TierCast.settings(seed).forEach(settings::putIfAbsent);
         }
-        this.keepsTombstones = hasMembers || balances || protects || hasAccident || tiers;
-        if (keepsTombstones) {
-            // A replica that is away or throttled for longer misses tombstones, and would load members that have left.
-            settings.putIfAbsent("log.cleaner.delete.retention.ms", Long.toString(RECOVERY_LIMIT_MS));
-        }
+        this.restartsInTheEnd = hasMembers || balances || protects || hasAccident || tiers;
         // Derive the size from the seed, because the cluster's random generator does not exist yet.
         int size = 3 + (int) Math.floorMod(seed, 5L) / 3 + (Math.floorMod(seed, 7L) == 0 ? 1 : 0);
         if (balances) {
@@ -178,7 +175,8 @@ public final class Scenario {
         }
         // A scenario with transactions has several times as many events per second. An accident takes time too.
         int share = (transactional ? 2 : 1) * (accidents == null ? 1 : 2);
-        cluster.run((MIN_CHAOS_MS + random.nextInt((int) MORE_CHAOS_MS)) / share);
+        cluster.run(
+                focus == Focus.ABSENCE ? ABSENCE_MS / 2 : (MIN_CHAOS_MS + random.nextInt((int) MORE_CHAOS_MS)) / share);
         faults.stop();
         admin.stop();
         if (protection != null) {
@@ -191,6 +189,9 @@ public final class Scenario {
         if (accidents != null && !calm) {
             accidents.play();
         }
+        if (!calm && Math.floorMod(seed, 3L) == 0 && Math.floorMod(seed, 1_000L) < FIRST_TIER_SEED) {
+            stayAway(cleaners);
+        }
         cluster.run(500);
         cast.stop();
         if (balancer != null) {
@@ -202,6 +203,31 @@ public final class Scenario {
         }
     }
 
+    /** One broker is away while the clients write and finish, and while the others compact as far as they may. */
+    private void stayAway(Cleaners cleaners) {
+        SimBroker absent = cluster.brokers().get(random.nextInt(ids.size()));
+        if (transactional) {
+            String topic = random.nextBoolean() ? "table" : "__consumer_offsets";
+            cluster.runUntil(() -> hasOpenTransaction(absent, topic), ABSENCE_MS);
+        }
+        queue.note("broker " + absent.id() + " is away for a weekend");
+        absent.setAway(true);
+        absent.kill();
+        cluster.run(ABSENCE_MS);
+        cast.stop();
+        cluster.run(ABSENCE_MS / 2);
+        cleaners.dropTombstones();
+        absent.setAway(false);
+        absent.start();
+    }
+
+    private static boolean hasOpenTransaction(SimBroker broker, String topic) {
+        return broker.isServing()
+                && broker.logs().open().stream()
+                        .anyMatch(log -> log.real().topicPartition().topic().equals(topic)
+                                && log.lastStableOffset() < log.highWatermark());
+    }
+
     private void recoverAndAudit(Cleaners cleaners) {
         recover();
         if (hasMembers) {
@@ -209,8 +235,9 @@ public final class Scenario {
             recover();
         }
         cast.audit();
-        if (keepsTombstones) {
-            cleaners.dropTombstones(RECOVERY_LIMIT_MS);
+        cluster.checker().checkCompacted();
+        if (restartsInTheEnd) {
+            cleaners.dropTombstones();
             restartAll();
             recover();
             cast.audit();

@@ -1,5 +1,7 @@
 package io.barnabas.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.barnabas.common.message.EndTxnRequestData;
 import io.barnabas.common.message.WriteTxnMarkersRequestData;
 import io.barnabas.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
@@ -24,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -213,6 +216,29 @@ class TransactionMutationsTest {
     @Test
     void shouldNoticeCompactionThatDropsTheNewestValue() {
         expect("CompactedKeepsTheNewest", afterCleaning(log -> Mutations.replace(log, lastCleaned(log), new byte[0])));
+    }
+
+    @Test
+    void shouldNoticeEachDamageOfAReplicaForWhichNothingWasHeld() {
+        Hooks hooks = new Simulate.Settings(Map.of("barnabas.log.cleaner.hold.enable", "false"));
+        Set<String> unseen = new TreeSet<>(Set.of(
+                "a deleted value is back",
+                "an aborted value is committed",
+                "a transaction stays open",
+                "__consumer_offsets"));
+
+        // These seeds have transactions and an absence.
+        for (long seed = 6; seed < Scenario.FIRST_TIER_SEED && !unseen.isEmpty(); seed += 6) {
+            try {
+                new Scenario(seed, hooks, false).play(Focus.ABSENCE);
+            } catch (SimulationFailure failure) {
+                if (failure.invariant().equals("ReplicasGiveTheSameTable")) {
+                    unseen.removeIf(failure.getCause().getMessage()::contains);
+                }
+            }
+        }
+
+        assertEquals(Set.of(), unseen);
     }
 
     @Test

@@ -22,6 +22,7 @@ public final class Checker {
     private final EventQueue queue;
     private final List<Invariant> invariants;
     private final CommittedNeverChanges committedNeverChanges;
+    private final ReplicasGiveTheSameTable tables;
     private final CompactedKeepsTheNewest compacted;
     private final StandbysKnowTheStore standbys;
     private final boolean checksStandbys;
@@ -53,6 +54,8 @@ public final class Checker {
                 new InSyncMeansComplete(histories),
                 new ProducersInOrder(histories),
                 new ControllersAreFenced(histories)));
+        this.tables = new ReplicasGiveTheSameTable(histories);
+        invariants.add(tables);
         this.compacted = new CompactedKeepsTheNewest(histories, queue.cleanerTime()::milliseconds);
         invariants.add(compacted);
         this.standbys = new StandbysKnowTheStore(histories);
@@ -156,12 +159,18 @@ public final class Checker {
         });
     }
 
-    /** A broker has compacted a log. */
-    public void onCompacted(SimBroker broker, WatchedLog log) {
+    /** Checks every replica of the compacted partitions. All must be in sync. */
+    public void checkCompacted() {
+        tables.checkAll();
+    }
+
+    /** A broker has compacted a log, which had these batches before. */
+    public void onCompacted(SimBroker broker, WatchedLog log, List<StoredBatch> before) {
         PartitionHistory history =
                 histories.of(log.files().topicId(), log.files().topicPartition());
         queue.note("broker " + broker.id() + " has compacted " + history.partition + ": "
                 + log.files().batches().size() + " batches are left");
+        tables.onCompacted(broker.id(), history, before, log.files().batches(), log.highWatermark());
         compacted.check(broker.id(), history, log.files(), log.highWatermark());
         history.compactedTo = Math.max(history.compactedTo, log.highWatermark());
         String missing = history.forgiven ? null : history.whatIsWrong(log.files(), log.highWatermark());

@@ -90,10 +90,7 @@ public final class CompactedKeepsTheNewest extends Invariant {
             if (batch.lastOffset() >= end) {
                 break;
             }
-            boolean counts = !batch.view().isControlBatch()
-                    && (!batch.view().isTransactional()
-                            || Boolean.TRUE.equals(history.transactions.outcome(batch.view())));
-            if (counts) {
+            if (history.isVisible(batch.view())) {
                 for (Record record : batch.view()) {
                     newest.put(record.key(), new Newest(record, history.committedAtMs.get(i)));
                 }

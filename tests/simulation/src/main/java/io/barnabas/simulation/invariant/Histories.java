@@ -248,7 +248,7 @@ public final class Histories {
         return all().stream().anyMatch(history -> !history.damaged.isEmpty() && exists(history));
     }
 
-    private void forgive(PartitionHistory history) {
+    void forgive(PartitionHistory history) {
         forgiven += history.forgiven ? 0 : 1;
         history.forgiven = true;
     }

@@ -3,6 +3,7 @@ package io.barnabas.simulation.invariant;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.simulation.disk.LogFiles;
 import io.barnabas.simulation.disk.StoredBatch;
@@ -29,6 +30,9 @@ public final class PartitionHistory {
 
     /** The offsets of the tombstones that a replica has dropped while they were the newest record of their key. */
     final Set<Long> droppedTombstones = new HashSet<>();
+
+    /** By the offset of each tombstone or marker that a cleaning has dropped, the replicas whose logs had not reached it then. */
+    final Map<Long, Set<Integer>> lackingAtDrop = new TreeMap<>();
 
     /** The erasures that were stored. */
     final List<ErasedKeys> erasures = new ArrayList<>();
@@ -97,6 +101,12 @@ public final class PartitionHistory {
 
     long committedEnd() {
         return committed.isEmpty() ? 0 : committed.get(committed.size() - 1).lastOffset() + 1;
+    }
+
+    /** Whether a read_committed consumer gets the records of this committed batch. */
+    boolean isVisible(RecordBatch batch) {
+        return !batch.isControlBatch()
+                && (!batch.isTransactional() || Boolean.TRUE.equals(transactions.outcome(batch)));
     }
 
     void rememberUncommitted(List<StoredBatch> batches) {
