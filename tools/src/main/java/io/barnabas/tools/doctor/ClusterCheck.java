@@ -5,16 +5,20 @@ import io.barnabas.coordination.zookeeper.ClusterSnapshot.Partition;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Redundancy;
 import io.barnabas.metadata.Redundancy.Outage;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
  * Checks whether a cluster can do without one broker now.
  *
  * @param defaultMinIsr min.insync.replicas of topics without their own
+ * @param compactsByDefault whether topics without their own cleanup.policy are compacted
  */
-record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
+record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr, boolean compactsByDefault) {
     private static final int NAMES_SHOWN = 5;
 
     void run(List<Finding> findings) {
@@ -33,6 +37,7 @@ record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
         partitions(this::isUnderReplicated)
                 .ifPresent(names -> findings.add(Finding.fail(
                         "Under-replicated: " + names, "Start all other brokers, and wait until they have caught up.")));
+        absentReplicas(findings);
         if (!cluster.isLive(brokerId)) {
             findings.add(Finding.warn("Broker " + brokerId + " is not running"));
         } else if (cluster.brokers().size() == 1) {
@@ -41,6 +46,30 @@ record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr) {
         } else {
             stopping(findings);
         }
+    }
+
+    private void absentReplicas(List<Finding> findings) {
+        Map<Integer, List<String>> byBroker = new TreeMap<>();
+        for (Partition partition : cluster.partitions()) {
+            for (int id : partition.assignment().replicas()) {
+                if (id != brokerId && !cluster.isLive(id) && isCompacted(partition)) {
+                    byBroker.computeIfAbsent(id, first -> new ArrayList<>())
+                            .add(partition.name().toString());
+                }
+            }
+        }
+        byBroker.forEach(
+                (id, names) -> findings.add(
+                        Finding.warn(
+                                "Broker " + id + " is not running, so Barnabas would hold the tombstones of "
+                                        + firstOf(names).orElseThrow(),
+                                "These logs would grow. If it will never return, move its replicas away with kafka-reassign-partitions.sh.")));
+    }
+
+    private boolean isCompacted(Partition partition) {
+        String own =
+                cluster.config(ConfigEntity.topic(partition.name().topic())).get("cleanup.policy");
+        return own == null ? compactsByDefault : own.contains("compact");
     }
 
     private void stopping(List<Finding> findings) {

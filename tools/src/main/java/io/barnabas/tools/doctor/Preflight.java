@@ -24,6 +24,7 @@ import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.replica.logs.TieredTopics;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.security.plugin.LoginAdapter;
+import io.barnabas.storage.log.LogConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -118,7 +119,10 @@ final class Preflight {
         check("heap", known, "is enough", found -> heap.run(heapBytes, cluster.isLive(brokerId), found));
         check("records", known, "of groups and transactions are intact", found -> heap.records(found));
         check("cluster", known, "is healthy, and stays available without broker " + brokerId, found -> new ClusterCheck(
-                        cluster, brokerId, config.minInsyncReplicas())
+                        cluster,
+                        brokerId,
+                        config.minInsyncReplicas(),
+                        LogConfig.of(config.topicConfigDefaults()).compact())
                 .run(found));
         return results;
     }

@@ -9,6 +9,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot.Partition;
 import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.server.config.KafkaConfig;
 import java.io.IOException;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The cases that PreflightIT cannot set up quickly. */
 class PreflightTest {
     private final List<Finding> findings = new ArrayList<>();
+    private Map<String, String> topicSettings = Map.of();
+    private boolean compactsByDefault;
 
     @TempDir
     Path work;
@@ -49,11 +52,12 @@ class PreflightTest {
                                 migrating,
                                 partitions,
                                 Set.of("orders"),
-                                Map.of(),
+                                Map.of(ConfigEntity.topic("orders"), topicSettings),
                                 Set.of(),
                                 Optional.empty()),
                         1,
-                        1)
+                        1,
+                        compactsByDefault)
                 .run(findings);
     }
 
@@ -63,6 +67,23 @@ class PreflightTest {
 
         assertEquals(
                 List.of("A migration to KRaft has started (/migration)", "Being reassigned: orders-0"), obstacles());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'compact,delete', false, true", ", true, true", "delete, true, false", ", false, false"})
+    void shouldWarnOfCompactedReplicasOnAnotherBrokerThatIsGone(String policy, boolean byDefault, boolean warns) {
+        topicSettings = policy == null ? Map.of() : Map.of("cleanup.policy", policy);
+        compactsByDefault = byDefault;
+
+        checkCluster(false, ReplicaAssignment.of(List.of(1, 2, 9)), List.of(2), 2);
+
+        String warning = "Broker 9 is not running, so Barnabas would hold the tombstones of orders-0";
+        assertEquals(
+                warns ? List.of(warning) : List.of(),
+                findings.stream()
+                        .map(Finding::text)
+                        .filter(text -> text.contains("tombstones"))
+                        .toList());
     }
 
     @Test
