@@ -57,7 +57,7 @@ record CleanableLog(
         long lagMs = Math.max(0, log.config().minCompactionLagMs());
         for (int i = 0; lagMs > 0 && i < last; i++) {
             boolean dirty = segments.get(i + 1).baseOffset() > firstDirtyOffset;
-            if (dirty && segments.get(i).largestTimestamp() > nowMs - lagMs) {
+            if (dirty && orWriteTime(segments.get(i).largestTimestamp(), segments, i, nowMs) > nowMs - lagMs) {
                 limit = Math.min(limit, segments.get(i).baseOffset());
                 break;
             }
@@ -74,12 +74,24 @@ record CleanableLog(
         List<LogSegment> segments = log.logSegments();
         long earliest = Long.MAX_VALUE;
         for (int i = 0; i < segments.size() - 1; i++) {
-            long first = segments.get(i + 1).baseOffset() > firstDirtyOffset
-                    ? segments.get(i).firstBatchTimestamp()
-                    : -1L;
-            earliest = first > 0 ? Math.min(earliest, first) : earliest;
+            if (segments.get(i + 1).baseOffset() > firstDirtyOffset) {
+                earliest = Math.min(earliest, orWriteTime(segments.get(i).firstBatchTimestamp(), segments, i, nowMs));
+            }
         }
         return earliest == Long.MAX_VALUE ? 0 : Math.max(0, nowMs - Durations.bounded(maxLagMs) - earliest);
+    }
+
+    /**
+     * Returns a timestamp of a rolled segment, or the time of its last write if the timestamp is missing or in the future. A wrong clock
+     * may have dated the file too, but nothing was written to it after the next one was opened.
+     */
+    private static long orWriteTime(long timestamp, List<LogSegment> segments, int index, long nowMs)
+            throws IOException {
+        return timestamp > 0 && timestamp <= nowMs
+                ? timestamp
+                : Math.min(
+                        segments.get(index).lastModified(),
+                        segments.get(index + 1).createdMs());
     }
 
     long totalBytes() {

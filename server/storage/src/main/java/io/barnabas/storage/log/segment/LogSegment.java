@@ -38,7 +38,7 @@ public final class LogSegment {
     private final long baseOffset;
     private final SegmentConfig config;
 
-    private long created;
+    private volatile long created;
     private int bytesSinceLastIndexEntry;
     private boolean appended;
 
@@ -342,6 +342,11 @@ public final class LogSegment {
             timestamp = Math.max(timestamp, cursor.header().maxTimestamp());
         }
         return timestamp;
+    }
+
+    /** When this process created, loaded or emptied the segment, in milliseconds since 1970. */
+    public long createdMs() {
+        return created;
     }
 
     public long lastModified() throws IOException {

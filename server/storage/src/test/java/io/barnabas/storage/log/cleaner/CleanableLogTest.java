@@ -68,6 +68,21 @@ class CleanableLogTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"5, 5", "1000000, 6"})
+    void shouldAgeASegmentWithARecordFromTheFutureByItsLastWrite(long fileTimeMs, long writtenMs) throws IOException {
+        // Given that the next segment begins at 6 ms
+        keyed.appendWithTimestamp("f", Long.MAX_VALUE);
+        keyed.appendSegments("g");
+        keyed.segment(5).setLastModified(startMs + fileTimeMs);
+        keyed.configure(Map.of("min.compaction.lag.ms", "100", "max.compaction.lag.ms", "200"));
+
+        // When, then
+        assertEquals(5, cleanable(5, writtenMs + 99).firstUncleanableOffset());
+        assertEquals(6, cleanable(5, writtenMs + 100).firstUncleanableOffset());
+        assertEquals(1, cleanable(5, writtenMs + 201).compactionDelayMs());
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, 100, 0", "0, 101, 1", "2, 102, 0", "2, 110, 8", "4, 999, 0"})
     void shouldBeDueOnceTheOldestDirtyRecordExceedsTheMaximumLag(long firstDirty, long elapsedMs, long delayMs)
             throws IOException {
@@ -81,8 +96,8 @@ class CleanableLogTest {
 
     @Test
     void shouldNotTakeATimestampOfZeroForAnOldRecord() throws IOException {
-        keyed.fixture.now = 0;
-        keyed.appendSegments("f", "g");
+        keyed.appendWithTimestamp("f", 0);
+        keyed.appendSegments("g");
         keyed.configure(Map.of("max.compaction.lag.ms", "100"));
 
         assertEquals(0, cleanable(5, 0).compactionDelayMs());

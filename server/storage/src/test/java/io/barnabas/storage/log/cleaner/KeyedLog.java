@@ -79,6 +79,13 @@ final class KeyedLog implements AutoCloseable {
         append(batch);
     }
 
+    /** Appends a large batch whose producer has another clock. */
+    void appendWithTimestamp(String key, long timestamp) {
+        RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE);
+        batch.append(timestamp, key.getBytes(UTF_8), new byte[LARGE]);
+        append(batch);
+    }
+
     /** Appends a tombstone that is as large as the other batches. Its key repeats this letter. */
     void appendTombstone(String letter) {
         RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE);
