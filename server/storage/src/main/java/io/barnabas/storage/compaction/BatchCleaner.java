@@ -69,7 +69,8 @@ public final class BatchCleaner {
      */
     public Optional<RecordBatch> clean(RecordBatch batch) {
         boolean free = batch.isControlBatch() ? transactions.onControlBatch(batch) : transactions.onDataBatch(batch);
-        boolean dropped = free && (!batch.isControlBatch() || tryExpire(batch));
+        boolean dropped =
+                free && (!batch.isControlBatch() || batch.nextOffset() < run.logEndOffset() && tryExpire(batch));
         boolean isLast = batch.nextOffset() == run.endOffset() || batch.hasProducerId() && isLastOfProducer(batch);
         if (dropped && !isLast) {
             stats.read(batch.sizeInBytes(), Math.max(0, batch.count()));
@@ -158,7 +159,7 @@ public final class BatchCleaner {
     }
 
     private boolean shouldRetain(RecordBatch batch, long offset, @Nullable ByteBuffer key, boolean hasValue) {
-        if (offset > map.latestOffset()) {
+        if (offset > map.latestOffset() || offset == run.logEndOffset() - 1) {
             return true;
         }
         if (key == null) {

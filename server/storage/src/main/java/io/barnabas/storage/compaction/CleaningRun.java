@@ -7,6 +7,7 @@ import io.barnabas.common.Durations;
  *
  * @param endOffset the first offset that this cleaning leaves alone. The batch before it stays, if necessary without records, so
  *     that a replica that copies the log sees the right end offset (KAFKA-17076)
+ * @param logEndOffset the record before it stays in any case. Some consumers never get past an empty batch at the end of an idle log
  * @param nowMs the time from which new delete horizons count, in ms
  * @param expiryTimeMs the time with which existing delete horizons are compared, in ms
  * @param deleteRetentionMs {@code delete.retention.ms}: how long tombstones and markers stay once they are all that is
@@ -17,6 +18,7 @@ import io.barnabas.common.Durations;
  */
 public record CleaningRun(
         long endOffset,
+        long logEndOffset,
         long nowMs,
         long expiryTimeMs,
         long deleteRetentionMs,

@@ -71,6 +71,7 @@ final class LogRetention {
      * and others by size and age only if {@code cleanup.policy} contains delete.
      *
      * <p>While older records are in tiered storage, its expiry moves the log start. Local retention then deletes only copied segments.
+     * A compacted log is also rolled when {@code max.compaction.lag.ms} is over.
      */
     int deleteOldSegments() throws IOException {
         LogConfig config = local.config();
@@ -93,7 +94,35 @@ final class LogRetention {
         }
         long start = offsets.logStartOffset();
         deleted += delete(segment -> local.endOf(segment) <= start, "log start offset " + start + " breach");
+        if (config.compact()) {
+            rollIfOverdue(config);
+        }
         return deleted;
+    }
+
+    /**
+     * Rolls the active segment, which compaction never touches, if appends do not: because none comes within the maximum lag (KIP-354),
+     * or because they measure its age from a timestamp in the future.
+     */
+    private void rollIfOverdue(LogConfig config) throws IOException {
+        long now = local.context().time().expiryTimeMs();
+        lock.lock();
+        try {
+            LogSegment active = local.segments().last();
+            if (local.isClosed() || active.size() == 0) {
+                return;
+            }
+            long first = active.firstBatchTimestamp();
+            long lagMs = first > now ? config.maxSegmentMs() : config.maxCompactionLagMs();
+            // The segment itself must be old too. Otherwise a load of old records would cause one cleaning after the
+            // other.
+            if ((first > now || first < now - lagMs)
+                    && Math.min(active.createdMs(), active.lastModified()) < now - lagMs) {
+                appender.roll(local.logEndOffset());
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** @param isLocal whether the tier keeps the records. Then a timestamp in the future does not keep a segment (KAFKA-20609) */

@@ -80,6 +80,29 @@ class BatchCleanerTest {
     }
 
     @Test
+    void shouldKeepTheLastMarkerOfAnIdleLog() {
+        log.isActiveSegmentEmpty = true;
+        log.deleteRetentionMs = 0;
+        log.append(7, true, Compression.NONE, "a=1");
+        log.endTransaction(7, false);
+        log.lastRecords.clear();
+
+        clean(clean(clean(0)));
+
+        assertEquals(List.of(1), log.batches.stream().map(RecordBatch::count).toList());
+    }
+
+    @Test
+    void shouldKeepTheLastTombstoneOfAnIdleLog() {
+        log.isActiveSegmentEmpty = true;
+        log.appendLegacy((byte) 1, Compression.of(CompressionType.GZIP), "a=1", "b", "a");
+
+        clean(0);
+
+        assertEquals(List.of("2:a"), log.records());
+    }
+
+    @Test
     void shouldRemoveValuesButSetNoHorizonWhileAReplicaIsOutOfSync() {
         // Given
         log.append("a=1", "bb=1", "ccc=1");

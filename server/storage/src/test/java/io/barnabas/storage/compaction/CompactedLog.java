@@ -27,6 +27,7 @@ final class CompactedLog {
     final Map<Long, LastRecord> lastRecords = new HashMap<>();
     List<AbortedTxn> aborted = new ArrayList<>();
     CleanerStats stats = new CleanerStats();
+    boolean isActiveSegmentEmpty;
     long replicatedOffset = Long.MAX_VALUE;
     long deleteRetentionMs = DELETE_RETENTION_MS;
     private final Map<Long, Long> open = new HashMap<>();
@@ -139,7 +140,14 @@ final class CompactedLog {
         CleanedTransactions transactions = new CleanedTransactions();
         transactions.addAborted(aborted);
         BatchCleaner cleaner = new BatchCleaner(
-                new CleaningRun(limit, nowMs, nowMs, deleteRetentionMs, false, replicatedOffset),
+                new CleaningRun(
+                        limit,
+                        isActiveSegmentEmpty ? end : end + 1,
+                        nowMs,
+                        nowMs,
+                        deleteRetentionMs,
+                        false,
+                        replicatedOffset),
                 map,
                 transactions,
                 lastRecords,

@@ -124,7 +124,7 @@ class SegmentReplacementTest {
             CleanedTransactions transactions = new CleanedTransactions();
             transactions.addAborted(log.abortedTransactions(0, end));
             BatchCleaner cleaner = new BatchCleaner(
-                    new CleaningRun(end, fixture.now, fixture.now, 0, false, end),
+                    new CleaningRun(end, Long.MAX_VALUE, fixture.now, fixture.now, 0, false, end),
                     map,
                     transactions,
                     log.lastRecordsOfActiveProducers(),

@@ -67,7 +67,7 @@ public final class CompactedRecords {
                 .toList();
         stable.forEach(builder::add);
         BatchCleaner cleaner = new BatchCleaner(
-                new CleaningRun(stableOffset, nowMs, nowMs, 0, false, stableOffset),
+                new CleaningRun(stableOffset, Long.MAX_VALUE, nowMs, nowMs, 0, false, stableOffset),
                 map,
                 transactions(),
                 Map.of(),

@@ -196,6 +196,7 @@ final class Cleaning {
             transactions.addAborted(log.abortedTransactions(segment.baseOffset(), log.segmentEndOffset(segment)));
             CleaningRun run = new CleaningRun(
                     cleanable.firstUncleanableOffset(),
+                    log.logEndOffset(),
                     time.milliseconds(),
                     time.expiryTimeMs(),
                     log.config().deleteRetentionMs(),

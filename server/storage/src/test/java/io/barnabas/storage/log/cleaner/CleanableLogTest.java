@@ -2,6 +2,7 @@ package io.barnabas.storage.log.cleaner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -65,6 +66,62 @@ class CleanableLogTest {
 
         // When, then
         assertEquals(6, cleanable(5, 100).firstUncleanableOffset());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 5", "101, 5", "102, 6"})
+    void shouldRollAfterSegmentMsOnlyIfTheFirstRecordIsFromTheFuture(long aheadMs, long end) throws IOException {
+        keyed.appendWithTimestamp("f", keyed.fixture.now + aheadMs);
+        keyed.configure(Map.of("segment.ms", "100"));
+
+        keyed.fixture.now += 101;
+        keyed.log.deleteOldSegments();
+
+        assertEquals(end, cleanable(0, 0).firstUncleanableOffset());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "compact, 0, 0, 100, false",
+        "compact, 0, 0, 101, true",
+        "delete, 0, 0, 101, false",
+        // The first record came long after the roll.
+        "compact, 500, 500, 500, false",
+        "compact, 500, 500, 600, false",
+        // Old records, and records from the future, that keep coming
+        "compact, -9000, 100, 100, false",
+        "compact, -9000, 101, 101, true",
+        "compact, 9000, 101, 101, true",
+        // After a restart
+        "compact, -101, -101, 0, true"
+    })
+    void shouldRollWithoutAnAppendOnceTheMaximumLagIsOver(
+            String policy, long timestampMs, long writtenMs, long elapsedMs, boolean rolls) throws IOException {
+        // Given times that count from the creation of the active segment
+        long createdMs = keyed.fixture.now;
+        keyed.appendWithTimestamp("f", createdMs + timestampMs);
+        keyed.segment(5).setLastModified(createdMs + writtenMs);
+        keyed.configure(Map.of("cleanup.policy", policy, "max.compaction.lag.ms", "100"));
+
+        // When
+        keyed.fixture.now += elapsedMs;
+        keyed.log.deleteOldSegments();
+
+        // Then
+        assertEquals(rolls ? 6 : 5, cleanable(0, 0).firstUncleanableOffset());
+    }
+
+    @Test
+    void shouldNotRollAnEmptySegment() {
+        keyed.configure(Map.of("max.compaction.lag.ms", "100"));
+        keyed.fixture.now += 200;
+        keyed.log.deleteOldSegments();
+        var empty = keyed.segment(5);
+
+        keyed.fixture.now += 200;
+        keyed.log.deleteOldSegments();
+
+        assertSame(empty, keyed.segment(5));
     }
 
     @ParameterizedTest
