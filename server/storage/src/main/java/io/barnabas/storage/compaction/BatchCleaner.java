@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The data of aborted transactions is removed.
  *   <li>The last batch of an active producer and the last batch of the cleaned range stay, if necessary without
  *       records.
+ *   <li>So does the first batch of a leader epoch, until all replicas have it. A replica that copies the log learns from it where the
+ *       epoch begins, and may have to tell a former leader to truncate there.
  * </ul>
  *
  * <p>The offsets, sequence numbers, epochs and time stamps of kept records never change. A batch that keeps all its
@@ -37,6 +39,7 @@ public final class BatchCleaner {
     private final BufferSupplier buffers;
     private final BitSet kept = new BitSet();
     private final MapKey keys = new MapKey();
+    private int leaderEpoch;
 
     /**
      * Creates the cleaner for one pass over the batches.
@@ -61,6 +64,16 @@ public final class BatchCleaner {
         this.buffers = buffers;
     }
 
+    /** The highest leader epoch of the batches so far. */
+    public int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    /** Continues after the batches of another cleaner, with its {@link #leaderEpoch()}. */
+    public void setLeaderEpoch(int epoch) {
+        leaderEpoch = epoch;
+    }
+
     /**
      * Cleans the next batch.
      *
@@ -68,6 +81,17 @@ public final class BatchCleaner {
      * @throws io.barnabas.common.record.InvalidRecordException the records do not parse
      */
     public Optional<RecordBatch> clean(RecordBatch batch) {
+        boolean beginsEpoch = batch.partitionLeaderEpoch() > leaderEpoch;
+        leaderEpoch = Math.max(leaderEpoch, batch.partitionLeaderEpoch());
+        Optional<RecordBatch> rest = filter(batch);
+        if (rest.isEmpty() && beginsEpoch && batch.lastOffset() >= run.replicatedOffset()) {
+            // Apache leaves no such batch, so it is hidden from consumers like those of an erasure.
+            return Optional.of(EmptiedBatch.erased(batch));
+        }
+        return rest;
+    }
+
+    private Optional<RecordBatch> filter(RecordBatch batch) {
         boolean free = batch.isControlBatch() ? transactions.onControlBatch(batch) : transactions.onDataBatch(batch);
         boolean dropped =
                 free && (!batch.isControlBatch() || batch.nextOffset() < run.logEndOffset() && tryExpire(batch));

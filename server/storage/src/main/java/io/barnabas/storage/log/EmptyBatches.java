@@ -14,7 +14,8 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps the empty batches that erasures have left away from consumers. kafka-go panics at two in a row, and jumps back to offset 1 after
+ * Keeps the empty batches that erasures and holds on tombstones have left away from consumers.
+ * kafka-go panics at two in a row, and jumps back to offset 1 after
  * a response without a record. So a response has an empty batch only between two others, or alone if nothing else can advance the
  * consumer's position.
  *
@@ -48,6 +49,15 @@ final class EmptyBatches {
             isMarkUnflushed.set(true);
         }
         endOffset = Math.max(endOffset, offset);
+    }
+
+    /** Removes the mark if all empty batches were below this offset, where none is left. */
+    void onNoneBelow(Path directory, long offset) throws IOException {
+        assert lock.isHeldByCurrentThread();
+        if (endOffset > 0 && endOffset <= offset) {
+            Files.deleteIfExists(directory.resolve(LogFileNames.EMPTY_BATCHES));
+            endOffset = 0;
+        }
     }
 
     /** Returns once that the mark was written, after which the caller has to flush the directory. */

@@ -117,6 +117,21 @@ public final class SegmentReplacement implements AutoCloseable {
     }
 
     /**
+     * Reports that no batch below the offset needs {@link #expectEmptyBatches} any more, which slows reads down.
+     *
+     * @throws ReplacementAbortedException if the cleaning was aborted
+     */
+    public void onNoEmptyBatchesBelow(long offset) throws IOException {
+        lock.lock();
+        try {
+            throwIfAborted();
+            local.emptyBatches().onNoneBelow(local.directory(), offset);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
      * Removes the files of replaced and deleted segments from the directory now. Running reads continue.
      *
      * @throws ReplacementAbortedException if the cleaning was aborted

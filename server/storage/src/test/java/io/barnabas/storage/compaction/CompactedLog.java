@@ -153,6 +153,7 @@ final class CompactedLog {
                 lastRecords,
                 stats,
                 buffers);
+        cleaner.setLeaderEpoch(3);
         List<RecordBatch> before = List.copyOf(batches);
         List<AbortedTxn> index = new ArrayList<>();
         batches.clear();

@@ -2,6 +2,7 @@ package io.barnabas.storage.log.cleaner;
 
 import io.barnabas.common.Durations;
 import io.barnabas.common.Time;
+import io.barnabas.common.record.EmptiedBatch;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.compaction.BatchCleaner;
@@ -45,6 +46,11 @@ final class Cleaning {
 
     /** Whether a replica was out of sync at some time. The rest of the cleaning then holds, so that a flapping one cannot abort it. */
     private boolean isHeld;
+
+    /** The highest leader epoch in the segments that are cleaned already. */
+    private int leaderEpoch;
+
+    private boolean keepsHiddenBatches;
 
     /**
      * The buffers of one thread, reused for each cleaning.
@@ -113,6 +119,9 @@ final class Cleaning {
         CleanedTransactions transactions = new CleanedTransactions();
         for (List<LogSegment> group : SegmentGroups.of(cleaned, log.config(), cleanable.firstUncleanableOffset())) {
             clean(group, transactions, legacyHorizon);
+        }
+        if (!keepsHiddenBatches) {
+            replacement.onNoEmptyBatchesBelow(end);
         }
         double utilization = memory.map().utilization();
         memory.map().clear();
@@ -232,14 +241,20 @@ final class Cleaning {
     private void cleanInto(
             CleanedSegment cleaned, LogSegment segment, BatchCleaner cleaner, CleanedTransactions transactions)
             throws IOException {
+        cleaner.setLeaderEpoch(leaderEpoch);
         batches.visit(segment, 0, batch -> {
             RecordBatch kept = cleaner.clean(batch).orElse(null);
             if (kept != null) {
+                if (!EmptiedBatch.isErased(batch) && EmptiedBatch.isErased(kept)) {
+                    replacement.expectEmptyBatches();
+                }
+                keepsHiddenBatches |= EmptiedBatch.isErased(kept);
                 cleaned.add(kept);
             }
             cleaned.addAborted(transactions.takeRetained());
             return true;
         });
+        leaderEpoch = cleaner.leaderEpoch();
     }
 
     private List<LogSegment> segments(long from, long to) {

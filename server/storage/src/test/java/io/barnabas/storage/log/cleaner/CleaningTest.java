@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.LegacyBatchBuilder;
 import io.barnabas.common.record.MemoryRecords;
@@ -17,11 +18,13 @@ import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.compaction.CleaningRun;
 import io.barnabas.storage.compaction.OffsetMap;
 import io.barnabas.storage.log.AppendContext;
+import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogFixture;
 import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.index.AbortedTxn;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +89,50 @@ class CleaningTest {
         assertEquals(4 * bytes, result.stats().bytesRead());
         assertEquals(3 * bytes, result.stats().bytesWritten());
         assertEquals(0, map.memoryBytes());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 4, true", "9, 3, true", "9, 4, false"})
+    void shouldRemoveTheMarkOnceNoHiddenBatchCanBeLeft(long replicated, long end, boolean isMarked) throws IOException {
+        // Given a mark for the offsets below 4
+        keyed.leaderEpoch = 1;
+        keyed.appendSegments("a", "a", "b", "c");
+        replicatedOffset = () -> CleaningRun.HELD;
+        clean(0);
+        keyed.appendSegments("d");
+
+        // When
+        replicatedOffset = () -> replicated;
+        keyed.log.updateHighWatermark(end);
+        clean(3);
+
+        // Then
+        assertEquals(isMarked, Files.exists(keyed.log.directory().resolve("empty-batches")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, true", "1, true", "2, false"})
+    void shouldKeepTheStartOfALeaderEpochUntilAllReplicasHaveIt(long replicated, boolean stays) throws IOException {
+        // Given
+        keyed.appendSegments("a");
+        keyed.leaderEpoch = 1;
+        keyed.appendSegments("a", "a", "a", "b");
+        replicatedOffset = () -> replicated;
+
+        // When
+        clean(0);
+
+        // Then a follower gets it, and a consumer does not
+        assertEquals(List.of("3:a", "4:b"), keyed.records());
+        assertEquals(stays ? 1 : 3, firstOffset(0, FetchIsolation.LOG_END));
+        assertEquals(3, firstOffset(2, FetchIsolation.LOG_END));
+        assertEquals(3, firstOffset(0, FetchIsolation.HIGH_WATERMARK));
+        assertEquals(stays, Files.exists(keyed.log.directory().resolve("empty-batches")));
+    }
+
+    private long firstOffset(long from, FetchIsolation isolation) throws IOException {
+        var records = (FileRecords) keyed.log.read(from, 1000, isolation, true).records();
+        return records.toMemory().firstBatch().baseOffset();
     }
 
     @Test

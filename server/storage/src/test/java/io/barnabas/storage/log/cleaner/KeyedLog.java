@@ -30,6 +30,7 @@ final class KeyedLog implements AutoCloseable {
 
     final LogFixture fixture;
     final UnifiedLog log;
+    int leaderEpoch;
     long usableBytes = 1L << 40;
 
     KeyedLog(Path root) throws IOException {
@@ -94,7 +95,7 @@ final class KeyedLog implements AutoCloseable {
     }
 
     private void append(RecordBatchBuilder batch) {
-        log.appendAsLeader(batch.build(), 0, AppendContext.CLIENT);
+        log.appendAsLeader(batch.build(), leaderEpoch, AppendContext.CLIENT);
         log.updateHighWatermark(log.logEndOffset());
     }
 
