@@ -290,9 +290,15 @@ final class LogAppender {
         long nowMs = local.context().time().milliseconds();
         for (MemoryRecords each : records) {
             for (RecordBatch batch : each.batches()) {
-                producers.replay(batch, active);
                 if (batch.lastOffset() >= firstNewOffset) {
+                    producers.replay(batch, active);
                     producers.manager().onSent(batch, nowMs);
+                } else if (producers
+                        .manager()
+                        .isExpiredMarker(batch, local.context().time().expiryTimeMs())) {
+                    producers.manager().updateMapEndOffset(batch.nextOffset());
+                } else {
+                    producers.replay(batch, active);
                 }
             }
         }

@@ -200,6 +200,13 @@ public final class ProducerStateManager {
         }
     }
 
+    /** Whether the batch is a marker that would only add a producer which has expired already. A log can hold millions of them. */
+    public boolean isExpiredMarker(RecordBatch batch, long expiryTimeMs) {
+        return batch.isControlBatch()
+                && expiryTimeMs - batch.maxTimestamp() >= producerIdExpirationMs.getAsInt()
+                && producers.get(batch.producerId()) == null;
+    }
+
     private void replayData(RecordBatch batch) {
         BatchMetadata added = new BatchMetadata(
                 batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp());

@@ -8,12 +8,18 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.cleaner.TombstoneHolds.Hold;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -66,6 +72,35 @@ class TombstoneHoldsTest implements TombstoneHolds.Replicas, CleanerManager.Logs
         assertEquals(List.of(new Hold(keyed.log.topicPartition(), tombstoneBytes, List.of(3))), holds.all());
         assertEquals(tombstoneBytes, ((Gauge) metrics.get(GAUGE)).value());
         assertEquals(0, confirmations);
+    }
+
+    @Test
+    void shouldNotRememberTheExpiredProducersOfCopiedMarkers() {
+        // Given a replica that has left within a transaction of producer 7
+        keyed.append(
+                new RecordBatchBuilder(Compression.NONE)
+                        .producerState(7, (short) 0, 0)
+                        .transactional(true),
+                "a",
+                1);
+        long expiredMs = keyed.fixture.now - TimeUnit.DAYS.toMillis(1);
+
+        // When
+        copyMarker(7, expiredMs);
+        copyMarker(8, expiredMs);
+        copyMarker(9, expiredMs + 1);
+        keyed.log.updateHighWatermark(keyed.log.logEndOffset());
+
+        // Then
+        assertEquals(Set.of(7L, 9L), keyed.log.lastRecordsOfActiveProducers().keySet());
+        assertEquals(keyed.log.logEndOffset(), keyed.log.lastStableOffset());
+    }
+
+    private void copyMarker(long producerId, long timestamp) {
+        var abort = new EndTransactionMarker(ControlRecordType.ABORT, 0);
+        long offset = keyed.log.logEndOffset();
+        keyed.log.appendAsFollower(
+                MemoryRecords.withEndTransactionMarker(offset, timestamp, producerId, (short) 0, abort), offset + 1);
     }
 
     @Test
