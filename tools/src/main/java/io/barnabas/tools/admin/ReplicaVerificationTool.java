@@ -11,8 +11,10 @@ import io.barnabas.clients.admin.TopicPartitionInfo;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.record.RecordLimits;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TopicFilter;
+import io.barnabas.tools.compacted.CompactedVerifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -25,15 +27,18 @@ import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-replica-verification.sh}: compares the replicas of partitions until it is stopped. */
+/** {@code kafka-replica-verification.sh}: compares the replicas of partitions until it is stopped, or those of compacted topics once. */
 @Command(
         name = "kafka-replica-verification.sh",
-        description = "Compares the records of all replicas until they diverge or you press Ctrl-C. Deprecated.",
+        description =
+                "Compares the records of all replicas until they diverge or you press Ctrl-C, which is deprecated. With --compacted, it compares the keys and values of compacted topics once.",
         footer = {
             "# Compare the new records of all topics",
             "kafka-replica-verification.sh --broker-list localhost:9092",
             "# Compare one topic from its start, and print the lag every five seconds",
-            "kafka-replica-verification.sh --broker-list localhost:9092 --topics-include orders --time -2 --report-interval-ms 5000"
+            "kafka-replica-verification.sh --broker-list localhost:9092 --topics-include orders --time -2 --report-interval-ms 5000",
+            "# Check that all replicas of the compacted topics give a reader the same keys and values",
+            "kafka-replica-verification.sh --broker-list localhost:9092 --compacted"
         })
 public final class ReplicaVerificationTool extends AdminTool {
     private static final String LOGGER = "org.apache.kafka.tools.ReplicaVerificationTool";
@@ -59,6 +64,12 @@ public final class ReplicaVerificationTool extends AdminTool {
             description =
                     "Where to start: ms since 1970, -1 for the end of each partition, or -2 for its start. Default: ${DEFAULT-VALUE}.")
     long time = -1;
+
+    @Option(
+            names = "--compacted",
+            description =
+                    "Compare what each replica of a compacted topic gives a read_committed reader from the start. Exits with 1 if replicas differ or cannot be compared.")
+    boolean compacted;
 
     @Heading("Pace")
     @Option(
@@ -89,6 +100,8 @@ public final class ReplicaVerificationTool extends AdminTool {
     }
 
     public static void main(String[] args) {
+        // A record that unpacks to more than the heap must fail only its partition.
+        RecordLimits.protectHeap();
         exit(new ReplicaVerificationTool(System.out, System.err), args);
     }
 
@@ -97,13 +110,20 @@ public final class ReplicaVerificationTool extends AdminTool {
         checkAddresses(brokerList);
         TopicFilter filter = PartitionFilter.topics(topicsInclude == null ? topicWhiteList : topicsInclude);
         ClientLogger log = new ClientLogger("");
-        log.warn(LOGGER, "This tool is deprecated and may be removed in a future major release.");
+        if (compacted) {
+            given().exclude("compacted", "time", "report-interval-ms", "max-wait-ms");
+        } else {
+            log.warn(LOGGER, "This tool is deprecated and may be removed in a future major release.");
+        }
         ReplicaVerifier verifier;
         try (Admin admin = connect(brokerList, null, "ReplicaVerification")) {
             List<TopicDescription> topics = topics(admin, filter);
             if (topics.isEmpty()) {
                 log.error(LOGGER, "No topics found. Compare --topics-include with kafka-topics.sh --list.");
                 return FAILURE;
+            }
+            if (compacted) {
+                return new CompactedVerifier(fetchBytes, out).run(admin, topics) ? SUCCESS : FAILURE;
             }
             verifier = verifier(topics, initialOffsets(admin, topics));
         }

@@ -209,7 +209,7 @@ class HelpExamplesIT {
         for (Help help : Help.of(folder, script)) {
             Refusal refusal = REFUSED.get(help.command());
             for (String example : help.examples()) {
-                if (ENDLESS.containsKey(script)) {
+                if (ENDLESS.containsKey(script) && !example.contains("--compacted")) {
                     shell.stopAfter(example, ENDLESS.get(script));
                 } else if (refusal != null) {
                     RunningProcess refused = shell.run(example, refusal.exitCode());

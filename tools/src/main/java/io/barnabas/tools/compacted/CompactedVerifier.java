@@ -1,0 +1,98 @@
+package io.barnabas.tools.compacted;
+
+import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.Config;
+import io.barnabas.clients.admin.ConfigResource;
+import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.clients.admin.TopicPartitionInfo;
+import io.barnabas.common.Node;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.tools.Tool;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+
+/** Compares the replicas of compacted topics once, one partition at a time, and prints what differs. */
+public final class CompactedVerifier {
+    /** About three times what a suspect takes for each replica. The rest of the heap is for responses and unpacked records. */
+    private static final int HEAP_BYTES_PER_SUSPECT = 200;
+
+    private final int fetchBytes;
+    private final PrintStream out;
+    private int same;
+    private int different;
+    private int notCompared;
+
+    /** @param fetchBytes the most to read from a replica in one request */
+    public CompactedVerifier(int fetchBytes, PrintStream out) {
+        this.fetchBytes = fetchBytes;
+        this.out = out;
+    }
+
+    /** Compares those of the topics that are compacted. Returns true if all their replicas were compared, and none differs. */
+    public boolean run(Admin admin, List<TopicDescription> topics) throws InterruptedException, IOException {
+        for (TopicDescription topic : topics.stream()
+                .sorted(Comparator.comparing(TopicDescription::name))
+                .toList()) {
+            ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+            try {
+                Config config =
+                        admin.describeConfigs(List.of(resource)).get(resource).get();
+                if (config.get("cleanup.policy").value().contains("compact")) {
+                    for (TopicPartitionInfo info : topic.partitions()) {
+                        compare(new TopicPartition(topic.name(), info.partition()), topic.topicId(), info);
+                    }
+                }
+            } catch (ExecutionException e) {
+                out.println(topic.name() + ": not compared: " + Tool.unwrap(e).getMessage());
+                notCompared += topic.partitions().size();
+            }
+        }
+        out.println("Compacted partitions: " + same + " the same, " + different + " different, " + notCompared
+                + " not compared.");
+        if (different > 0) {
+            out.println("For the cure, see \"Replicas of a compacted topic differ\" in docs/troubleshooting.md.");
+        }
+        return different + notCompared == 0;
+    }
+
+    private void compare(TopicPartition partition, Uuid topicId, TopicPartitionInfo info) throws IOException {
+        List<String> failures = new ArrayList<>();
+        List<RemoteReplica> replicas = new ArrayList<>();
+        for (Node broker : info.replicas()) {
+            if (info.isr().contains(broker) && !broker.host().isEmpty()) {
+                replicas.add(new RemoteReplica(broker, partition, topicId));
+            } else {
+                failures.add("broker " + broker.id() + " is offline or out of sync");
+            }
+        }
+        long maxSuspects = Runtime.getRuntime().maxMemory()
+                / HEAP_BYTES_PER_SUSPECT
+                / info.replicas().size();
+        TableComparison comparison = new TableComparison(replicas, (int) Math.min(maxSuspects, 1 << 30), fetchBytes);
+        try {
+            comparison.run();
+        } catch (IOException e) {
+            failures.add(e.getMessage());
+        } finally {
+            for (RemoteReplica replica : replicas) {
+                replica.close();
+            }
+        }
+        List<String> findings = comparison.findings();
+        findings.forEach(line -> out.println(partition + ": " + line));
+        failures.forEach(reason -> out.println(partition + ": not compared: " + reason));
+        out.flush();
+        if (!findings.isEmpty()) {
+            different++;
+        } else if (!failures.isEmpty()) {
+            notCompared++;
+        } else {
+            same++;
+        }
+    }
+}
