@@ -2,6 +2,7 @@ package io.barnabas.tools.admin;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
+import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.OffsetInfo;
@@ -71,6 +72,12 @@ public final class ReplicaVerificationTool extends AdminTool {
                     "Compare what each replica of a compacted topic gives a read_committed reader from the start. Exits with 1 if replicas differ or cannot be compared.")
     boolean compacted;
 
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = SharedHelp.CLIENT_SETTINGS + " Needs --compacted.")
+    String commandConfig;
+
     @Heading("Pace")
     @Option(
             names = "--report-interval-ms",
@@ -112,18 +119,23 @@ public final class ReplicaVerificationTool extends AdminTool {
         ClientLogger log = new ClientLogger("");
         if (compacted) {
             given().exclude("compacted", "time", "report-interval-ms", "max-wait-ms");
+        } else if (commandConfig != null) {
+            given().require("compacted");
         } else {
             log.warn(LOGGER, "This tool is deprecated and may be removed in a future major release.");
         }
         ReplicaVerifier verifier;
-        try (Admin admin = connect(brokerList, null, "ReplicaVerification")) {
+        Map<String, String> settings = clientSettings(brokerList, commandConfig, "ReplicaVerification");
+        try (Admin admin = Admin.create(settings)) {
             List<TopicDescription> topics = topics(admin, filter);
             if (topics.isEmpty()) {
                 log.error(LOGGER, "No topics found. Compare --topics-include with kafka-topics.sh --list.");
                 return FAILURE;
             }
             if (compacted) {
-                return new CompactedVerifier(fetchBytes, out).run(admin, topics) ? SUCCESS : FAILURE;
+                return new CompactedVerifier(ClientConfigs.security(settings), fetchBytes, out).run(admin, topics)
+                        ? SUCCESS
+                        : FAILURE;
             }
             verifier = verifier(topics, initialOffsets(admin, topics));
         }

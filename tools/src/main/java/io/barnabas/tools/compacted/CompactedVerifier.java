@@ -8,6 +8,7 @@ import io.barnabas.clients.admin.TopicPartitionInfo;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.tools.Tool;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,6 +22,7 @@ public final class CompactedVerifier {
     /** About three times what a suspect takes for each replica. The rest of the heap is for responses and unpacked records. */
     private static final int HEAP_BYTES_PER_SUSPECT = 200;
 
+    private final ClientSecurity security;
     private final int fetchBytes;
     private final PrintStream out;
     private int same;
@@ -28,7 +30,8 @@ public final class CompactedVerifier {
     private int notCompared;
 
     /** @param fetchBytes the most to read from a replica in one request */
-    public CompactedVerifier(int fetchBytes, PrintStream out) {
+    public CompactedVerifier(ClientSecurity security, int fetchBytes, PrintStream out) {
+        this.security = security;
         this.fetchBytes = fetchBytes;
         this.out = out;
     }
@@ -65,7 +68,7 @@ public final class CompactedVerifier {
         List<RemoteReplica> replicas = new ArrayList<>();
         for (Node broker : info.replicas()) {
             if (info.isr().contains(broker) && !broker.host().isEmpty()) {
-                replicas.add(new RemoteReplica(broker, partition, topicId));
+                replicas.add(new RemoteReplica(broker, partition, topicId, security));
             } else {
                 failures.add("broker " + broker.id() + " is offline or out of sync");
             }

@@ -13,9 +13,11 @@ import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import io.barnabas.common.message.ListOffsetsResponseData;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.security.ClientSecurity;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,10 +40,12 @@ final class RemoteReplica implements Replica, Closeable {
     private final Node broker;
     private final TopicPartition partition;
     private final Uuid topicId;
+    private final ClientSecurity security;
     private DirectConnection connection;
     private long logStartOffset;
 
-    RemoteReplica(Node broker, TopicPartition partition, Uuid topicId) {
+    RemoteReplica(Node broker, TopicPartition partition, Uuid topicId, ClientSecurity security) {
+        this.security = security;
         this.broker = broker;
         this.partition = partition;
         this.topicId = topicId;
@@ -108,10 +112,14 @@ final class RemoteReplica implements Replica, Closeable {
             if (isNew) {
                 connection = DirectConnection.open(
                         new InetSocketAddress(broker.host(), broker.port()), TIMEOUT_MS, "ReplicaVerification");
+                connection.protect(security, broker.host());
                 connection.negotiate();
+                if (security.login() != null) {
+                    connection.logIn(security.login(), broker.host());
+                }
             }
             return connection.sendRequest(api, request, into);
-        } catch (IOException e) {
+        } catch (IOException | ApiException e) {
             close();
             if (isNew) {
                 throw new IOException("broker " + broker.id() + " does not answer: " + e.getMessage(), e);

@@ -12,6 +12,7 @@ import io.barnabas.common.message.FetchResponseData.FetchableTopicResponse;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.tools.ScriptedBroker;
 import java.io.IOException;
 import java.util.Arrays;
@@ -68,7 +69,11 @@ class RemoteReplicaTest {
     }
 
     private static RemoteReplica replica(ScriptedBroker broker) {
-        return new RemoteReplica(new Node(1, "localhost", broker.port()), new TopicPartition("t", 0), new Uuid(1, 1));
+        return new RemoteReplica(
+                new Node(1, "localhost", broker.port()),
+                new TopicPartition("t", 0),
+                new Uuid(1, 1),
+                ClientSecurity.PLAINTEXT);
     }
 
     private static FetchResponseData response(PartitionData data) {
