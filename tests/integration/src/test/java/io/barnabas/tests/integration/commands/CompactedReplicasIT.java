@@ -17,11 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code kafka-replica-verification.sh --compacted} before, while and after a broker misses a tombstone. */
+/** Runs {@code kafka-replica-verification.sh --compacted} before, while and after a broker misses a tombstone whose hold is ended. */
 @Tag("thorough")
 class CompactedReplicasIT {
     private static final String TOPIC = "customers";
@@ -52,13 +55,8 @@ class CompactedReplicasIT {
     @Test
     void shouldNameTheReplicaThatMissedATombstone() throws Exception {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
-                BrokerCluster cluster = logs.of(new BrokerCluster(
-                        work,
-                        zooKeeper,
-                        2,
-                        "log.cleaner.backoff.ms=100",
-                        "min.insync.replicas=1",
-                        "barnabas.log.cleaner.hold.enable=false"));
+                BrokerCluster cluster = logs.of(
+                        new BrokerCluster(work, zooKeeper, 2, "log.cleaner.backoff.ms=100", "min.insync.replicas=1"));
                 ClusterAdmin admin = new ClusterAdmin(cluster.start(Product.BARNABAS));
                 KafkaProducer<String, String> producer = new KafkaProducer<>(
                         Map.of("bootstrap.servers", cluster.bootstrap(), "compression.type", "gzip"),
@@ -78,6 +76,18 @@ class CompactedReplicasIT {
             // When
             cluster.broker(2).terminate();
             producer.send(new ProducerRecord<>(TOPIC, "alice", null)).get();
+            Await.until("the doctor names the hold", Duration.ofMinutes(2), () -> {
+                producer.send(new ProducerRecord<>(TOPIC, "filler", "x")).get();
+                return Installation.run(
+                                work,
+                                "kafka-doctor.sh",
+                                "--bootstrap-server",
+                                cluster.broker(1).address(),
+                                "--timeout-ms",
+                                "30000")
+                        .said("customers-0 holds ");
+            });
+            switchHoldsOff(admin);
             Await.until("the tombstone is gone", Duration.ofMinutes(2), () -> {
                 producer.send(new ProducerRecord<>(TOPIC, "filler", "x")).get();
                 return Events.read(cluster.broker(1).address(), TOPIC).get(0).stream()
@@ -90,6 +100,15 @@ class CompactedReplicasIT {
             // Then
             assertVerdict(cluster, 1, "customers-0:   \"alice\": no value on [1], offset 1 on [2]");
         }
+    }
+
+    private static void switchHoldsOff(ClusterAdmin admin) {
+        var off = new AlterConfigOp(
+                new ConfigEntry("barnabas.log.cleaner.hold.enable", "false"), AlterConfigOp.OpType.SET);
+        var allBrokers = new ConfigResource(ConfigResource.Type.BROKER, "");
+        ClusterAdmin.get(admin.admin()
+                .incrementalAlterConfigs(Map.of(allBrokers, List.of(off)))
+                .all());
     }
 
     private void assertVerdict(BrokerCluster cluster, int exitCode, String line) {
