@@ -25,7 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the deletion of topics in the metadata, which allows {@link DeletedTopics} to delete their segments. It belongs to the loop.
+ * Records the deletion of topics in the metadata, which allows {@link DeletedTopics} to delete their segments, and the brokers to
+ * forget them. It belongs to the loop.
  *
  * <p>Every broker learns of a deletion from UpdateMetadata. So it is also recorded if the replicas are Apache brokers, or are still loading
  * their logs. Until then an empty file {@code TOPICID-PARTITIONS.tier-deletion} in a log directory reminds the broker after a restart.
@@ -55,7 +56,7 @@ final class DeletionRecorder {
     /** The deletions that are not recorded, and whether an attempt is running. */
     private final Map<Deletion, Boolean> open = new LinkedHashMap<>();
 
-    /** The last deletions that are done. A partition without segments gets no record, but its first copy may have been on its way. */
+    /** The last deletions that are done. A partition that never had segments gets no record, but its first copy may be on its way. */
     private final Map<Uuid, Deletion> done = new LinkedHashMap<>();
 
     DeletionRecorder(TierContext context, RemoteDeleter deleter) {
@@ -139,7 +140,7 @@ final class DeletionRecorder {
                         .toList())
                 .thenCompose(all -> {
                     List<PartitionSegments> unmarked = all.stream()
-                            .filter(each -> !each.isDeleted() && !each.all().isEmpty())
+                            .filter(each -> each.isKnown() && !each.isDeleted())
                             .toList();
                     return unmarked.isEmpty() || isBack(deletion.topicId())
                             ? completedFuture(true)

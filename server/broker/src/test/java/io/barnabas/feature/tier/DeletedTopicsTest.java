@@ -117,6 +117,23 @@ class DeletedTopicsTest {
     }
 
     @Test
+    void shouldRecordTheDeletionOfATopicWhoseSegmentsHaveAllExpired() {
+        // Given
+        broker.elect(2, 0);
+        store.attempts.forEach(
+                each -> broker.write(each, RemoteSegment.State.DELETE_STARTED, RemoteSegment.State.DELETE_FINISHED));
+        broker.rounds(1);
+        int records = broker.cluster.log.size();
+
+        // When
+        broker.deleteTopic();
+        broker.rounds(4);
+
+        // Then
+        assertEquals(records + 1, broker.cluster.log.size());
+    }
+
+    @Test
     void shouldForgetADeletionThatWasCancelled() throws IOException {
         // Given
         broker.announce(LeaderAndIsr.LEADER_DURING_DELETE, 0);

@@ -21,9 +21,12 @@ import org.slf4j.LoggerFactory;
 final class MetadataPartition {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataPartition.class);
 
+    /** The deleted partitions that are remembered for a former leader's late copy. At worst, a still later copy is kept and reported. */
+    private static final int MAX_EMPTIED = 100;
+
     final int index;
     final Uuid topicId;
-    final MetadataReplay replay = new MetadataReplay();
+    final MetadataReplay replay = new MetadataReplay(MAX_EMPTIED);
     private final int partitionCount;
     private long position;
     private int lastEpoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;

@@ -42,7 +42,22 @@ public final class MetadataReplay {
     private final Map<Uuid, RemoteSegment> byId = new HashMap<>();
     private final Set<Uuid> unfinished = new HashSet<>();
     private final Set<Uuid> tombstones = new LinkedHashSet<>();
+
+    /** The partitions of deleted topics that have no segments left, oldest first. */
+    private final Set<Key> emptied = new LinkedHashSet<>();
+
+    private final int maxEmptied;
     private long segmentBytes;
+
+    /** Creates a replay that remembers all deleted topics. */
+    public MetadataReplay() {
+        this(Integer.MAX_VALUE);
+    }
+
+    /** @param maxEmptied how many partitions of deleted topics are remembered after their last segment is deleted */
+    public MetadataReplay(int maxEmptied) {
+        this.maxEmptied = maxEmptied;
+    }
 
     public void apply(MetadataRecord record) {
         if (record instanceof MetadataRecord.Segment added) {
@@ -74,7 +89,7 @@ public final class MetadataReplay {
         return known != null ? known : PartitionSegments.empty(topicId, new TopicPartition("", partition));
     }
 
-    /** Returns the partitions that any record has named, also those without segments. It is a view. */
+    /** Returns the known partitions, also those without segments. It is a view. */
     public Collection<PartitionSegments> all() {
         return Collections.unmodifiableCollection(partitions.values());
     }
@@ -173,7 +188,15 @@ public final class MetadataReplay {
     }
 
     private void put(PartitionSegments segments) {
-        partitions.put(new Key(segments.topicId(), segments.partition().partition()), segments);
+        Key key = new Key(segments.topicId(), segments.partition().partition());
+        partitions.put(key, segments);
+        if (!segments.isDeleted() || !segments.all().isEmpty()) {
+            emptied.remove(key);
+        } else if (emptied.add(key) && emptied.size() > maxEmptied) {
+            Key oldest = emptied.iterator().next();
+            emptied.remove(oldest);
+            partitions.remove(oldest);
+        }
     }
 
     private static long heapBytesOf(RemoteSegment segment) {

@@ -68,6 +68,11 @@ public final class PartitionSegments {
         };
     }
 
+    /** Whether the metadata has a record about the partition, even if all its segments are deleted. */
+    public boolean isKnown() {
+        return !partition.topic().isEmpty();
+    }
+
     /** Whether the deletion of the partition's topic is recorded. */
     public boolean isDeleted() {
         return isDeleted;

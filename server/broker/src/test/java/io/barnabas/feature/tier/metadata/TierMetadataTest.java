@@ -292,6 +292,21 @@ class TierMetadataTest {
     }
 
     @Test
+    void shouldNotFillItsHeapWithDeletedTopics() {
+        // Given
+        for (int id = 0; id < 200; id++) {
+            cluster.append(
+                    MetadataRecords.encode(new MetadataRecord.PartitionDeletion(new Uuid(3, id), PARTITION, 1, 0)));
+        }
+
+        // When
+        metadata = cluster.start(100_000);
+
+        // Then
+        assertEquals(Errors.NONE, outcomeOf(metadata.write(segment(0, COPY_STARTED))));
+    }
+
+    @Test
     void shouldRecordTheDeletionOfATopic() {
         // Given
         start();

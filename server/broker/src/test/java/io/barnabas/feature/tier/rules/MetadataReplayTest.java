@@ -142,6 +142,53 @@ class MetadataReplayTest {
     }
 
     @Test
+    void shouldForgetOnlyTheOldestDeletedPartitionsWithoutSegments() {
+        // Given a deleted partition with a late copy
+        MetadataReplay bounded = new MetadataReplay(2);
+        bounded.apply(new MetadataRecord.PartitionDeletion(TOPIC_ID, PARTITION, 1, 0));
+        apply(bounded, segment(1, 0, 9), COPY_STARTED);
+
+        // When
+        deleteFurtherPartitions(bounded);
+
+        // Then
+        assertEquals(List.of(0, 2, 3), indexes(bounded));
+
+        // When its last segment is deleted
+        apply(bounded, segment(1, 0, 9), DELETE_STARTED, DELETE_FINISHED);
+
+        // Then
+        assertEquals(List.of(0, 3), indexes(bounded));
+        assertEquals(2 * 600, bounded.heapBytes());
+    }
+
+    @Test
+    void shouldNeverForgetTheProofOfTheLogStartOfAPartitionThatIsNotDeleted() {
+        // Given
+        MetadataReplay bounded = new MetadataReplay(2);
+        apply(bounded, segment(1, 0, 9), COPY_STARTED, COPY_FINISHED, DELETE_STARTED, DELETE_FINISHED);
+
+        // When
+        deleteFurtherPartitions(bounded);
+
+        // Then
+        assertEquals(Map.of(0, 9L), bounded.segments(TOPIC_ID, 0).expired());
+    }
+
+    private static void deleteFurtherPartitions(MetadataReplay target) {
+        for (int index = 1; index <= 3; index++) {
+            target.apply(new MetadataRecord.PartitionDeletion(new Uuid(3, 3), new TopicPartition("gone", index), 1, 0));
+        }
+    }
+
+    private static List<Integer> indexes(MetadataReplay source) {
+        return source.all().stream()
+                .map(each -> each.partition().partition())
+                .sorted()
+                .toList();
+    }
+
+    @Test
     void shouldAgreeWithASortedListAndLeaveSnapshotsUnchanged() {
         Random random = new Random(Long.getLong("seed", 1));
         List<RemoteSegment> expected = new ArrayList<>();
