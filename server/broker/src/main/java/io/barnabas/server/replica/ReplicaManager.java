@@ -364,6 +364,7 @@ public final class ReplicaManager {
         if (refusal == Errors.NONE) {
             MetadataDelta delta = metadataCache.update(request);
             delta.deletedTopics().forEach(this::onTopicDeleted);
+            delta.deletions().values().forEach(deleted -> deleted.forEach(leaderAndIsrApplier::forget));
             stopper.stopMoved(metadataCache.image(), delta);
         }
         return new UpdateMetadataResponseData().setErrorCode(refusal.code());

@@ -145,6 +145,27 @@ class ReplicaManagerTest {
     }
 
     @Test
+    void shouldRememberALeaderSinceTheRestoreOnlyUntilThePartitionIsDeleted() {
+        // Given
+        broker.manager.setRestored(() -> true);
+        broker.lead(List.of(0), 0, 1);
+        broker.produce(1, 0, 1);
+        var topic = new UpdateMetadataTopicState().setTopicName("orders").setTopicId(ReplicaFixture.TOPIC_ID);
+        topic.partitionStates().add(new UpdateMetadataPartitionState().setLeader(-2));
+
+        // When partition 0 is deleted
+        broker.manager.updateMetadata(
+                new UpdateMetadataRequestData().setControllerEpoch(1).setTopicStates(List.of(topic)));
+
+        // Then only that one is checked for a fork again
+        LeaderAndIsrRequestData forked = ReplicaFixture.leaderAndIsr(1, 1, 1_500_000, List.of(1), 0, 1);
+        forked.topicStates().get(0).partitionStates().forEach(state -> state.setReplicas(List.of(0, 1)));
+        change(forked);
+        assertEquals(List.of(0L), broker.log(0).setAside());
+        assertEquals(List.of(), broker.log(1).setAside());
+    }
+
+    @Test
     void shouldStopAndDeleteReplicas() {
         // Given
         broker.lead(List.of(0), 0, 1);

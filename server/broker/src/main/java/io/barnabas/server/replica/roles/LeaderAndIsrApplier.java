@@ -84,6 +84,11 @@ public final class LeaderAndIsrApplier {
         restored = isRestored;
     }
 
+    /** Forgets a partition that the controller is deleting with its topic. */
+    public void forget(TopicPartition tp) {
+        ledSinceRestore.remove(tp);
+    }
+
     /** Applies a request whose epochs have been checked. */
     public LeaderAndIsrResponseData apply(LeaderAndIsrRequestData request, short version) {
         prepareLogs(request);
