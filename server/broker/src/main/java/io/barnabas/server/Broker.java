@@ -31,6 +31,7 @@ import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.HeapBudget;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.config.keys.QuotaConfigs;
 import io.barnabas.server.config.keys.ReplicationConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
@@ -291,8 +292,10 @@ public final class Broker {
     }
 
     private List<RequestHandler<?>> allHandlers(String clusterId) {
-        FetchSessionCache cache =
-                new FetchSessionCache(config.fetch().incrementalFetchSessionCacheSlots(), ports.sessionIds());
+        FetchSessionCache cache = new FetchSessionCache(
+                config.fetch().incrementalFetchSessionCacheSlots(),
+                config.get(NetworkConfigs.CONNECTIONS_MAX_IDLE_MS),
+                ports.sessionIds());
         cache.register(ports.metrics());
         FetchSessions sessions = new FetchSessions(cache, replicaManager::topicName, ports.time()::milliseconds);
         List<RequestHandler<?>> all = new ArrayList<>(features.collect(feature -> feature.handlers(services)));

@@ -21,12 +21,16 @@ import java.util.stream.Collectors;
  *
  * <p>Clients choose the number and the names of their partitions, also without any permission. So the sessions of consumers
  * together have a limit in bytes, and those of followers have another one. Beyond it the idle sessions are evicted, then the largest.
+ *
+ * <p>A new session also ends the abandoned ones. They refer to the logs of their partitions even after these are deleted, which that
+ * limit does not count.
  */
 public final class FetchSessionCache {
     /** The minimum age or idle time of a session before a session of the same kind can evict it. */
     static final long MIN_EVICTION_MS = 120_000;
 
     private final int slots;
+    private final long maxIdleMs;
     private final long maxBytes;
     private final IntSupplier randomIds;
     /** The sessions by id. They change under the lock, and metrics read them without it. */
@@ -36,14 +40,16 @@ public final class FetchSessionCache {
 
     /**
      * @param slots how many sessions there may be; 0 for none at all
+     * @param maxIdleMs the time without a request after which a session counts as abandoned; negative for never
      * @param randomIds random session ids, so that no client uses another one's session by chance
      */
-    public FetchSessionCache(int slots, IntSupplier randomIds) {
-        this(slots, HeapBudget.FETCH_SESSIONS.bytes(), randomIds);
+    public FetchSessionCache(int slots, long maxIdleMs, IntSupplier randomIds) {
+        this(slots, maxIdleMs, HeapBudget.FETCH_SESSIONS.bytes(), randomIds);
     }
 
-    FetchSessionCache(int slots, long maxBytes, IntSupplier randomIds) {
+    FetchSessionCache(int slots, long maxIdleMs, long maxBytes, IntSupplier randomIds) {
         this.slots = slots;
+        this.maxIdleMs = maxIdleMs;
         this.maxBytes = maxBytes;
         this.randomIds = randomIds;
     }
@@ -88,6 +94,11 @@ public final class FetchSessionCache {
      * @return the session, or null
      */
     synchronized FetchSession maybeCreate(boolean privileged, boolean usesTopicIds, long nowMs, FetchContext request) {
+        for (FetchSession each : sessions.values()) {
+            if (maxIdleMs >= 0 && nowMs - each.lastUsedMs() > maxIdleMs) {
+                remove(each.id());
+            }
+        }
         if (slots <= 0
                 || (sessions.size() >= slots
                         && !maybeEvict(privileged, request.wanted().size(), nowMs))) {

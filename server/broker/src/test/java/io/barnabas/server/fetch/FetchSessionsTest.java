@@ -29,7 +29,7 @@ class FetchSessionsTest {
 
     private long nowMs = 1_000_000;
     private int nextId = 41;
-    private final FetchSessionCache cache = new FetchSessionCache(2, 100_000, () -> ++nextId);
+    private final FetchSessionCache cache = new FetchSessionCache(2, 600_000, 100_000, () -> ++nextId);
     private final MetadataCache metadataCache = new MetadataCache();
     private final FetchSessions sessions =
             new FetchSessions(cache, id -> metadataCache.image().topicName(id), () -> nowMs);
@@ -226,6 +226,36 @@ class FetchSessionsTest {
         assertEquals(FetchSession.INVALID_SESSION_ID, sessions.maybeCreateSession(tooLarge, false, BY_NAME));
         assertNotNull(cache.get(small));
         assertEquals(1, cache.size());
+    }
+
+    @Test
+    void shouldEndAnAbandonedSessionAlthoughThereIsRoom() {
+        // Given
+        int abandoned = newSession(BY_NAME, 0);
+        nowMs += 600_001;
+
+        // When
+        newSession(BY_NAME, 0);
+
+        // Then
+        assertEquals(
+                Errors.FETCH_SESSION_ID_NOT_FOUND,
+                sessions.contextOf(request(abandoned, 1), BY_NAME).error());
+    }
+
+    @Test
+    void shouldKeepAnOldSessionThatIsStillUsed() {
+        // Given
+        int used = newSession(BY_NAME, 0);
+        nowMs += 600_000;
+        sessions.contextOf(request(used, 1), BY_NAME);
+        nowMs += 600_000;
+
+        // When
+        newSession(BY_NAME, 0);
+
+        // Then
+        assertEquals(Errors.NONE, sessions.contextOf(request(used, 2), BY_NAME).error());
     }
 
     @Test

@@ -189,7 +189,7 @@ public final class TestBroker implements AutoCloseable {
         logManager.setLogDirFailureListener(
                 dir -> replicaManager.onLogDirFailure(dir.path().toString()));
         Random random = new Random(17);
-        sessionCache = new FetchSessionCache(config.fetch().incrementalFetchSessionCacheSlots(), random::nextInt);
+        sessionCache = new FetchSessionCache(config.fetch().incrementalFetchSessionCacheSlots(), -1, random::nextInt);
         ClientQuotas quotas = new ClientQuotas(
                 new QuotaWindows(config.get(QuotaConfigs.QUOTA_WINDOW_NUM), 1_000), QuotaWindows.DEFAULT, Time.SYSTEM);
         new StoredClientQuotas(cluster, quotas, Runnable::run).start().join();

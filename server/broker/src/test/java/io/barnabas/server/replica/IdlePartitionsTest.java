@@ -36,7 +36,9 @@ class IdlePartitionsTest {
 
     private ReplicaFixture broker = new ReplicaFixture();
     private final FetchSessions sessions = new FetchSessions(
-            new FetchSessionCache(2, new Random(1)::nextInt), id -> broker.manager.topicName(id), () -> broker.nowMs);
+            new FetchSessionCache(2, -1, new Random(1)::nextInt),
+            id -> broker.manager.topicName(id),
+            () -> broker.nowMs);
     private int partitionEpoch;
 
     @Test
