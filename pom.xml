@@ -43,7 +43,7 @@
     <tests.integration.minutes>15</tests.integration.minutes>
     <!-- JUnit tags. The first stage runs the tests without one. Each profile of tests/pom.xml runs only those with its own tag. -->
     <tests.only />
-    <tests.optional>soak,rolls,comparison,plugins,vault,containers,kubernetes</tests.optional>
+    <tests.optional>soak,rolls,comparison,plugins,vault,containers,kubernetes,tenants</tests.optional>
     <tests.without>slow,thorough,${tests.optional}</tests.without>
 
     <!-- The slow checks, which the profile "thorough" switches on. -->

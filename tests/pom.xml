@@ -99,6 +99,15 @@
       </modules>
     </profile>
     <profile>
+      <!-- Tenants come and go, and the brokers must not grow: scripts/test TenantsIT -Ptenants -->
+      <id>tenants</id>
+      <properties>
+        <tests.only>tenants</tests.only>
+        <tests.integration.minutes>60</tests.integration.minutes>
+        <tests.without />
+      </properties>
+    </profile>
+    <profile>
       <!-- Published plugins of Strimzi and OPA, which tests/plugins downloads: mvn verify -Pplugins -->
       <id>plugins</id>
       <properties>

@@ -112,7 +112,8 @@ public final class SingleTest {
                 "-Dsurefire.failIfNoSpecifiedTests=false",
                 "-Dfailsafe.failIfNoSpecifiedTests=false"));
         // The tests of both stages run, unless a profile selects those with its own tag.
-        if (options.stream().noneMatch(option -> option.matches("-P.*(soak|rolls|comparison|plugins|vault).*"))) {
+        if (options.stream()
+                .noneMatch(option -> option.matches("-P.*(soak|rolls|comparison|plugins|vault|tenants).*"))) {
             command.addAll(List.of("-Dtests.only=", "-Dtests.without=${tests.optional}"));
         }
         command.addAll(options);

@@ -9,17 +9,17 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
 /** A port of loopback at which a broker shows its MBeans. */
-record JmxPort(int port) {
+public record JmxPort(int port) {
     private static final String JMX = "-Dcom.sun.management.jmxremote";
     private static final String LOOPBACK_ONLY = "-Djava.rmi.server.hostname=127.0.0.1 " + JMX + ".host=127.0.0.1 " + JMX
             + ".authenticate=false " + JMX + ".ssl=false";
 
-    static JmxPort free() {
+    public static JmxPort free() {
         return new JmxPort(Ports.free());
     }
 
     /** The variables that open the port. Apache's broker runs without its start script, which would read the first two. */
-    Map<String, String> environment(Product product) {
+    public Map<String, String> environment(Product product) {
         return product == Product.BARNABAS
                 ? Map.of("JMX_PORT", Integer.toString(port), "KAFKA_JMX_OPTS", LOOPBACK_ONLY)
                 : Map.of(
@@ -32,7 +32,7 @@ record JmxPort(int port) {
     }
 
     @SuppressWarnings("BanJNDI") // The test has started the process.
-    JMXConnector connect() throws IOException {
+    public JMXConnector connect() throws IOException {
         return JMXConnectorFactory.connect(new JMXServiceURL(url()));
     }
 }
