@@ -156,7 +156,7 @@ final class LogReader {
     @Nullable
     TimestampAndOffset findByTimestamp(long timestamp, long logStartOffset) throws IOException {
         for (LogSegment segment : log.segments().all()) {
-            if (segment.maxTimestampSoFar().timestamp() >= timestamp) {
+            if (segment.mayHaveTimestampFrom(timestamp)) {
                 TimestampAndOffset found = new SegmentScan(segment).findOffsetByTimestamp(timestamp, logStartOffset);
                 if (found != null) {
                     return found;

@@ -384,7 +384,27 @@ class LogRecoveryTest {
         assertEquals(LongStream.range(0, 80).boxed().toList(), LogFixture.offsets(again, 0));
     }
 
-    private static MemoryRecords oldMessages(byte magic, long offset, long timestamp) {
+    @Test
+    void shouldFindRecordsByTimeBehindTheEmptyTimeIndexOfAnUpgrade() throws IOException {
+        // Given
+        LogFixture fixture = new LogFixture(root);
+        Map<String, String> oneBatchEach = Map.of("segment.bytes", "150");
+        UnifiedLog log = fixture.create(oneBatchEach);
+        for (long offset = 0; offset < 6; offset += 2) {
+            log.appendAsFollower(oldMessages((byte) 1, offset, 1_000 + offset));
+        }
+        log.close();
+        Files.write(fixture.directory().resolve("00000000000000000000.timeindex"), new byte[0]);
+
+        // When
+        LogReader reader = new LogReader(fixture.loadClean(oneBatchEach, 6).local);
+
+        // Then
+        assertEquals(0, reader.findByTimestamp(1_000, 0).offset());
+        assertEquals(2, reader.findByTimestamp(1_001, 0).offset());
+    }
+
+    static MemoryRecords oldMessages(byte magic, long offset, long timestamp) {
         ByteBuffer value = ByteBuffer.wrap(new byte[50]);
         return new LegacyBatchBuilder(magic, Compression.of(CompressionType.GZIP), TimestampType.CREATE_TIME)
                 .append(new Record(offset, timestamp, null, value, new Header[0]))

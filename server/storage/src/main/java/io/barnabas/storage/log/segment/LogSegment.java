@@ -317,8 +317,18 @@ public final class LogSegment {
     }
 
     /**
+     * Whether a search for this time stamp must read the segment. Apache's upgrade from 0.10.0 leaves records with time stamps behind an
+     * empty time index. As in Apache Kafka, a search skips such a file if it is older, so that it does not read all of an old log.
+     */
+    public boolean mayHaveTimestampFrom(long timestamp) throws IOException {
+        long indexed = maxTimestampSoFar().timestamp();
+        return indexed >= timestamp
+                || (indexed < 0 && size() > 0 && lastModified() >= timestamp && unindexedTimestamp() >= timestamp);
+    }
+
+    /**
      * The largest time stamp of a segment with an empty time index, or -1. Such an index is right for the records of Kafka 0.9 and before.
-     * Callers hold the log's lock, so all batches are read only if one at either end shows that they were emptied, or the index damaged.
+     * Callers may hold the log's lock, so all batches are read only if one at either end has a time stamp.
      */
     private long unindexedTimestamp() throws IOException {
         int size = size();
