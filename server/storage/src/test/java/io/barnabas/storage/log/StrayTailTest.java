@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +41,22 @@ class StrayTailTest extends FiveSegments {
         assertEquals(3L * SEGMENT_BYTES + Files.size(stray.path().resolve("partition.metadata")), stray.bytes());
         assertEquals(List.of(0L, 1L, 2L), filesOf(LogFileNames.LOG));
         assertEquals(List.of(), filesOf(LogFileNames.DELETED));
+    }
+
+    @Test
+    void shouldTakeATailThatBeginsWithACompressedBatchOfAnOldFormat() throws IOException {
+        // Given
+        MemoryRecords old = LogRecoveryTest.oldMessages((byte) 1, 5, fixture.now);
+        log.appendAsFollower(old);
+        log.updateHighWatermark(7);
+
+        // When
+        log.setAsideFrom(5);
+
+        // Then
+        assertEquals(5, log.logEndOffset());
+        Path copy = LogFileNames.file(fixture.dir.strays().all().get(0).path(), 5, LogFileNames.LOG);
+        assertEquals(old.buffer(), ByteBuffer.wrap(Files.readAllBytes(copy)));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.barnabas.storage.log.segment;
 
 import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.file.PlatformFiles;
 import java.io.IOException;
@@ -28,7 +29,9 @@ public final class SegmentTail {
         if (first == null) {
             return;
         }
-        long baseOffset = first.header().baseOffset();
+        RecordBatch header = first.header();
+        // A header of the old formats has only the last offset. The file's name may be lower than its first one.
+        long baseOffset = header.magic() < RecordBatch.MAGIC_VALUE_V2 ? segment.baseOffset() : header.baseOffset();
         Path partial = LogFileNames.file(directory, baseOffset, LogFileNames.LOG + LogFileNames.CLEANED);
         LogFile copy = LogFile.create(partial, 0);
         try {
