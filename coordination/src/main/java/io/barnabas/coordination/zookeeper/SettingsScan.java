@@ -1,5 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.common.Json;
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePattern;
@@ -70,7 +71,13 @@ final class SettingsScan {
     private void readAcls(ResourceType type, PatternType patternType) {
         readFolder(AclZNode.folder(type, patternType), name -> {
             ResourcePattern pattern = new ResourcePattern(type, name, patternType);
-            return store.get(AclZNode.path(pattern)).thenAccept(node -> AclZNode.decode(pattern, node.data()));
+            return store.get(AclZNode.path(pattern)).thenAccept(node -> {
+                if (!AclZNode.decode(pattern, node.data()).isEmpty()) {
+                    // Our decoder repairs old JSON that Apache's brokers ignore. Such ACLs would take effect during the
+                    // roll.
+                    Json.object(node.data(), name);
+                }
+            });
         });
     }
 

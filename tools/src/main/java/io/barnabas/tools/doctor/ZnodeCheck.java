@@ -140,8 +140,8 @@ record ZnodeCheck(ClusterSnapshot cluster, int brokerId, KafkaConfig config) {
         if (AuthorizerConfig.CLASS_NAMES.contains(authorizer)) {
             invalid(ZnodeCheck::isAcl)
                     .ifPresent(paths -> findings.add(Finding.fail(
-                            "Only super users would have access to the resources of these invalid ACLs: " + paths,
-                            "Correct the JSON of each znode with zookeeper-shell.sh.")));
+                            "Clients would lose or gain access to the resources of these invalid ACLs: " + paths,
+                            "Correct the JSON of each znode with zookeeper-shell.sh. Write a backslash twice.")));
         } else if (!authorizer.isEmpty()) {
             findings.add(Finding.warn("The ACLs were not checked, because the plugin " + authorizer + " reads them"));
         }

@@ -90,6 +90,19 @@ class PreflightOfOldClusterTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"\\, FAIL", "\\\\, OK"})
+    void shouldRefuseAnAclThatOnlyOurBrokerWouldApply(String backslash, Verdict verdict) throws Exception {
+        put(
+                "/kafka-acl/Topic/t",
+                "{`version`:1,`acls`:[{`principal`:`User:O=Shop" + backslash
+                        + ", Inc.`,`permissionType`:`Allow`,`operation`:`Read`,`host`:`*`}]}");
+
+        Finding finding = preflight("znodes", "authorizer.class.name=kafka.security.authorizer.AclAuthorizer");
+
+        assertEquals(verdict, finding.verdict());
+    }
+
+    @ParameterizedTest
     @CsvSource({"2.8, 2.8, 0.10.2, FAIL", "2.8, 0.9.0, 2.8, FAIL", "2.8, 2.8, 0.11.0, OK", "3.0, 0.10.2, 0.10.2, OK"})
     void shouldRefuseAnOldFormatWhereItHasAnEffect(String protocol, String ofBroker, String ofTopic, Verdict verdict)
             throws Exception {
