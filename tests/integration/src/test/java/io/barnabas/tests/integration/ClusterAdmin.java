@@ -91,7 +91,7 @@ public final class ClusterAdmin implements AutoCloseable {
         create(new NewTopic(topic, byPartition), assignment.get(0).size());
     }
 
-    void create(NewTopic topic, int replicas) {
+    public void create(NewTopic topic, int replicas) {
         if (isPlaintext) {
             // A broker says that it has started before the controller has seen it.
             Await.until(
@@ -126,7 +126,7 @@ public final class ClusterAdmin implements AutoCloseable {
         }
     }
 
-    long offset(TopicPartition partition, OffsetSpec spec) {
+    public long offset(TopicPartition partition, OffsetSpec spec) {
         return get(admin.listOffsets(Map.of(partition, spec)).partitionResult(partition))
                 .offset();
     }

@@ -37,17 +37,18 @@ class ComparisonIT {
         if (areas.isEmpty()) {
             return Stream.empty();
         }
-        return seeds().mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
-            Path place = Files.createDirectory(work.resolve("seed-" + seed));
-            try (Comparison comparison = Comparison.started(seed, areas, place)) {
-                comparison.play(STEPS);
-            }
-        }));
+        return seeds(SEEDS)
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
+                    Path place = Files.createDirectory(work.resolve("seed-" + seed));
+                    try (Comparison comparison = Comparison.started(seed, areas, place)) {
+                        comparison.play(STEPS);
+                    }
+                }));
     }
 
     /** "7" or "1-20". */
-    private static LongStream seeds() {
-        String[] ends = SEEDS.split("-");
+    static LongStream seeds(String range) {
+        String[] ends = range.split("-");
         return LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
     }
 }
