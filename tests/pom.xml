@@ -94,6 +94,8 @@
         <tests.without>plugins</tests.without>
       </properties>
       <modules>
+        <module>apache-kafka/0.10.0.1</module>
+        <module>apache-kafka/1.1.1</module>
         <module>apache-kafka/2.8.2</module>
         <module>apache-kafka/3.6.2</module>
       </modules>

@@ -13,12 +13,13 @@
 
   <properties>
     <apache.release>3.9.2</apache.release>
+    <apache.scala>2.13</apache.scala>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
+      <artifactId>kafka_${apache.scala}</artifactId>
       <version>${apache.release}</version>
     </dependency>
     <dependency>

@@ -230,6 +230,32 @@
         <!-- Only for the order, as above. -->
         <dependency>
           <groupId>io.barnabas</groupId>
+          <artifactId>barnabas-tests-apache-kafka-0.10.0.1</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.barnabas</groupId>
+          <artifactId>barnabas-tests-apache-kafka-1.1.1</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.barnabas</groupId>
           <artifactId>barnabas-tests-apache-kafka-2.8.2</artifactId>
           <version>${project.version}</version>
           <type>pom</type>

@@ -170,7 +170,7 @@ public final class LogFiles {
     }
 
     /** Returns the concatenated segments of a partition. */
-    private static byte[] log(Path directory) {
+    public static byte[] log(Path directory) {
         try (Stream<Path> segments = Files.list(directory)) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             for (Path segment : segments.filter(path -> path.toString().endsWith(".log"))
