@@ -1,5 +1,6 @@
 package io.barnabas.tests.integration.comparison;
 
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.Product;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.requests.FetchResponse;
 
 /** Runs the steps of one seed against both brokers until their responses differ. */
 final class Comparison implements AutoCloseable {
@@ -20,6 +23,8 @@ final class Comparison implements AutoCloseable {
 
     /** With {@code -Dcomparison.self=true}, a second Apache broker replaces ours. Then every difference is a false alarm. */
     private static final Product OURS = Boolean.getBoolean("comparison.self") ? Product.APACHE : Product.BARNABAS;
+
+    private static final int MAX_REPEATED_FETCHES = 20;
 
     private final long seed;
     private final List<String> areas;
@@ -63,11 +68,29 @@ final class Comparison implements AutoCloseable {
         CompletableFuture<Exchange> theirs = CompletableFuture.supplyAsync(() -> step.play(apache));
         Exchange ours = step.play(barnabas);
         Exchange expected = theirs.join();
+        for (int i = 0;
+                i < MAX_REPEATED_FETCHES && recordBytes(ours) > 0 && recordBytes(ours) < recordBytes(expected);
+                i++) {
+            // Our broker may respond with the records that it has read from the disk before, and read the newer ones
+            // meanwhile.
+            Await.backOff(100);
+            ours = step.play(barnabas);
+        }
         if (!isAlike(expected.answer(), ours.answer())) {
             throw new AssertionError(report(expected, ours));
         }
         steps.add(expected.request() + "\n      " + expected.answer());
         step.agreed(expected);
+    }
+
+    /** The size of the records in the response to a Fetch without a session; 0 for other responses. */
+    private static int recordBytes(Exchange exchange) {
+        return exchange.response() instanceof FetchResponseData fetched && fetched.sessionId() == 0
+                ? fetched.responses().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .mapToInt(FetchResponse::recordsSize)
+                        .sum()
+                : 0;
     }
 
     /** If Apache's broker returns an unspecific error or reports a corrupt batch, ours may return another error and a message. */
