@@ -160,7 +160,10 @@ final class History {
         });
     }
 
-    /** Returns the old-format records of {@link #USERS} that compaction keeps, as a console consumer prints them. */
+    /**
+     * Returns the old-format records of {@link #USERS} that compaction keeps, as a console consumer prints them. With either broker, a
+     * consumer of 0.10 stops at a segment of the new format that has lost its last record.
+     */
     List<String> keptLines() {
         return partitions(USERS).stream()
                 .flatMap(partition -> written.get(partition).stream())
