@@ -17,8 +17,10 @@ import java.util.function.Predicate;
  *
  * @param defaultMinIsr min.insync.replicas of topics without their own
  * @param compactsByDefault whether topics without their own cleanup.policy are compacted
+ * @param holdsTombstones barnabas.log.cleaner.hold.enable
  */
-record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr, boolean compactsByDefault) {
+record ClusterCheck(
+        ClusterSnapshot cluster, int brokerId, int defaultMinIsr, boolean compactsByDefault, boolean holdsTombstones) {
     private static final int NAMES_SHOWN = 5;
 
     void run(List<Finding> findings) {
@@ -37,7 +39,9 @@ record ClusterCheck(ClusterSnapshot cluster, int brokerId, int defaultMinIsr, bo
         partitions(this::isUnderReplicated)
                 .ifPresent(names -> findings.add(Finding.fail(
                         "Under-replicated: " + names, "Start all other brokers, and wait until they have caught up.")));
-        absentReplicas(findings);
+        if (holdsTombstones) {
+            absentReplicas(findings);
+        }
         if (!cluster.isLive(brokerId)) {
             findings.add(Finding.warn("Broker " + brokerId + " is not running"));
         } else if (cluster.brokers().size() == 1) {

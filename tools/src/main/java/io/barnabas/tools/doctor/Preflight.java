@@ -20,6 +20,7 @@ import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
 import io.barnabas.server.config.RemoteLogMetadataConfig;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.replica.logs.TieredTopics;
 import io.barnabas.server.security.listener.BrokerSecurity;
@@ -118,13 +119,14 @@ final class Preflight {
                 found -> cluster.brokers().forEach(broker -> protocol(broker, found)));
         check("heap", known, "is enough", found -> heap.run(heapBytes, cluster.isLive(brokerId), found));
         check("records", known, "of groups and transactions are intact", found -> heap.records(found));
-        check("cluster", known, "is healthy, and stays available without broker " + brokerId, found -> new ClusterCheck(
-                        cluster,
-                        brokerId,
-                        config.minInsyncReplicas(),
-                        LogConfig.of(config.topicConfigDefaults()).compact())
-                .run(found));
+        check("cluster", known, "is healthy, and stays available without broker " + brokerId, this::cluster);
         return results;
+    }
+
+    private void cluster(List<Finding> findings) {
+        boolean compacts = LogConfig.of(config.topicConfigDefaults()).compact();
+        boolean holds = config.get(BarnabasConfigs.LOG_CLEANER_HOLD_ENABLE);
+        new ClusterCheck(cluster, brokerId, config.minInsyncReplicas(), compacts, holds).run(findings);
     }
 
     private void java(String command) {

@@ -31,6 +31,7 @@ class PreflightTest {
     private final List<Finding> findings = new ArrayList<>();
     private Map<String, String> topicSettings = Map.of();
     private boolean compactsByDefault;
+    private boolean holdsTombstones;
 
     @TempDir
     Path work;
@@ -57,7 +58,8 @@ class PreflightTest {
                                 Optional.empty()),
                         1,
                         1,
-                        compactsByDefault)
+                        compactsByDefault,
+                        holdsTombstones)
                 .run(findings);
     }
 
@@ -70,10 +72,18 @@ class PreflightTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'compact,delete', false, true", ", true, true", "delete, true, false", ", false, false"})
-    void shouldWarnOfCompactedReplicasOnAnotherBrokerThatIsGone(String policy, boolean byDefault, boolean warns) {
+    @CsvSource({
+        "'compact,delete', false, true, true",
+        ", true, true, true",
+        "delete, true, true, false",
+        ", false, true, false",
+        ", true, false, false"
+    })
+    void shouldWarnOfCompactedReplicasOnAnotherBrokerThatIsGone(
+            String policy, boolean byDefault, boolean holds, boolean warns) {
         topicSettings = policy == null ? Map.of() : Map.of("cleanup.policy", policy);
         compactsByDefault = byDefault;
+        holdsTombstones = holds;
 
         checkCluster(false, ReplicaAssignment.of(List.of(1, 2, 9)), List.of(2), 2);
 

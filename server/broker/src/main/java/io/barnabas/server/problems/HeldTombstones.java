@@ -67,6 +67,8 @@ final class HeldTombstones {
         commands.add("echo '{\"version\":1,\"partitions\":[" + join(",", moves) + "]}' > release.json");
         commands.add("bin/kafka-reassign-partitions.sh --bootstrap-server HOST:PORT --execute --additional"
                 + " --reassignment-json-file release.json");
+        commands.add(
+                "# If that broker returns after all, first take the folders of the moved replicas out of its log.dirs");
         return commands;
     }
 
