@@ -51,18 +51,20 @@ final class CompactionArea implements Area {
     }
 
     private Exchange clean(Side side) {
-        setDirtyRatio(side, "0.0");
         Path checkpoint = side.broker().dataDir().resolve("cleaner-offset-checkpoint");
         Path partition = side.broker().dataDir().resolve(TOPIC + "-0");
-        Await.until(
-                "everything but the active segment is cleaned",
-                LIMIT,
-                () -> {
-                    long active = activeSegment(partition);
-                    return active == 0 || read(checkpoint).contains(TOPIC + " 0 " + active);
-                },
-                () -> partition + " " + activeSegment(partition) + " " + read(checkpoint));
-        setDirtyRatio(side, NEVER);
+        long active = activeSegment(partition);
+        String cleaned = TOPIC + " 0 " + active;
+        // Without a cleaning to wait for, a broker could apply the low ratio many steps later.
+        if (active > 0 && !read(checkpoint).contains(cleaned)) {
+            setDirtyRatio(side, "0.0");
+            Await.until(
+                    "everything but the active segment is cleaned",
+                    LIMIT,
+                    () -> read(checkpoint).contains(cleaned),
+                    () -> partition + " " + active + " " + read(checkpoint));
+            setDirtyRatio(side, NEVER);
+        }
         return new Exchange("clean " + TOPIC, "cleaned up to " + activeSegment(partition), null);
     }
 
