@@ -66,7 +66,9 @@ public abstract class ModernDescribeHandler<Q extends ApiMessage, G> implements 
         for (int i = 0; i < distinct.size(); i++) {
             int index = i;
             String id = distinct.get(i);
-            if (!allowed.test(id) || id.isEmpty()) {
+            // Old consumers commit under the empty id. Clients ask for that classic group only after
+            // GROUP_ID_NOT_FOUND.
+            if (!allowed.test(id) || (id.isEmpty() && feature != ClusterFeature.CONSUMER_GROUPS)) {
                 responses.set(
                         index,
                         failed(

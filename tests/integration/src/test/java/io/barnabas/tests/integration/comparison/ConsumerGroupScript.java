@@ -337,7 +337,7 @@ final class ConsumerGroupScript extends Script {
             default ->
                 check(
                         "describe no group",
-                        new ConsumerGroupDescribeRequestData().setGroupIds(List.of(choices.oneOf("", "nobody"))),
+                        new ConsumerGroupDescribeRequestData().setGroupIds(List.of(choices.oneOf(" ", "nobody"))),
                         choices.between(0, 1),
                         new ConsumerGroupDescribeResponseData());
         }
