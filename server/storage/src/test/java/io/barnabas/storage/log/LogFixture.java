@@ -65,6 +65,10 @@ public final class LogFixture {
                 root, new DiskSpace(root.toString(), Volume.of(root), 0, Time.SYSTEM), (name, threads) -> readers);
     }
 
+    public static boolean isLocked(UnifiedLog log) {
+        return log.lock.isLocked();
+    }
+
     Path directory() {
         return root.resolve(LogFileNames.directoryName(TP));
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.storage.log.LogFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -68,6 +69,22 @@ class CleanableLogTest {
         assertEquals(6, cleanable(5, 100).firstUncleanableOffset());
     }
 
+    @Test
+    void shouldBeDueOnlyAboveTheDirtyRatioWithRemovableBytes() throws IOException {
+        keyed.configure(Map.of("min.cleanable.dirty.ratio", "0.5"));
+
+        assertFalse(cleanable(2, 0).isDueWith(0));
+        assertTrue(cleanable(2, 0).isDueWith(1));
+    }
+
+    @Test
+    void shouldTrustATimestampOfThePresent() throws IOException {
+        keyed.segment(2).setLastModified(startMs - 1000);
+        keyed.configure(Map.of("min.compaction.lag.ms", "100"));
+
+        assertEquals(2, cleanable(2, 2).firstUncleanableOffset());
+    }
+
     @ParameterizedTest
     @CsvSource({"0, 5", "101, 5", "102, 6"})
     void shouldRollAfterSegmentMsOnlyIfTheFirstRecordIsFromTheFuture(long aheadMs, long end) throws IOException {
@@ -122,6 +139,7 @@ class CleanableLogTest {
         keyed.log.deleteOldSegments();
 
         assertSame(empty, keyed.segment(5));
+        assertFalse(LogFixture.isLocked(keyed.log));
     }
 
     @ParameterizedTest

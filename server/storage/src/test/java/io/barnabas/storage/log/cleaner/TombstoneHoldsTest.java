@@ -75,6 +75,37 @@ class TombstoneHoldsTest implements TombstoneHolds.Replicas, CleanerManager.Logs
     }
 
     @Test
+    void shouldListTheLargestHoldFirst(@TempDir Path root) throws IOException {
+        try (KeyedLog other = new KeyedLog(root)) {
+            other.appendSegments("a");
+            holds.onCleaned(other.log, 2, 0);
+
+            holds.onCleaned(keyed.log, 1, 0);
+            assertEquals(2, holds.all().get(0).bytes());
+            holds.onCleaned(keyed.log, 3, 0);
+            assertEquals(3, holds.all().get(0).bytes());
+        }
+    }
+
+    @Test
+    void shouldHoldNothingWithoutReplicas() throws IOException {
+        manager.useHolds(TombstoneHolds.withoutReplicas());
+        cleaningsAfter(0);
+        keyed.appendSegments("d");
+
+        cleaningsAfter(RETENTION_MS);
+
+        assertEquals("134", offsets());
+    }
+
+    @Test
+    void shouldNotCleanToCountIfNothingIsCleanable() {
+        keyed.log.updateHighWatermark(0);
+
+        assertEquals(0, cleaningsAfter(0) + cleaningsAfter(RETENTION_MS));
+    }
+
+    @Test
     void shouldNotRememberTheExpiredProducersOfCopiedMarkers() {
         // Given a replica that has left within a transaction of producer 7
         keyed.append(
