@@ -22,6 +22,10 @@ import io.barnabas.server.link.ResponseHandler;
 import io.barnabas.server.network.outgoing.NettyBrokerLinks;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import java.io.InputStream;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -31,6 +35,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.apache.log4j.Logger;
+import org.apache.log4j.PatternLayout;
+import org.apache.log4j.WriterAppender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,41 +70,12 @@ class SecuredLinksTest {
                         account));
     }
 
-    private static NettyBrokerLinks links(BrokerSecurity security) {
-        return new NettyBrokerLinks(1, 10_000, id -> {}, Time.SYSTEM, peer -> security.link(peer.listenerName()));
-    }
-
-    private static BrokerLink open(NettyBrokerLinks links, SecurityProtocol protocol, TestSocketServer peer) {
-        return links.open(2, new EndPoint(protocol.name(), protocol, "127.0.0.1", peer.port()), "1");
-    }
-
-    /** Returns "answered", or the reason of the failure. */
-    private static String send(BrokerLink link) throws Exception {
-        CompletableFuture<String> outcome = new CompletableFuture<>();
-        link.send(new MetadataRequestData(), TestClient.METADATA_VERSION, 10_000, new ResponseHandler() {
-            @Override
-            public void onResponse(ApiMessage response, Runnable release) {
-                outcome.complete("answered");
-            }
-
-            @Override
-            public void onFailure(LinkException failure) {
-                outcome.complete(failure.getMessage());
-            }
-        });
-        return outcome.get();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"localhost, https, answered", "elsewhere, https, TLS handshake failed", "elsewhere, '', answered"})
-    void shouldCheckTheHostOfATrustedCertificate(String host, String algorithm, String expected, @TempDir Path folder)
-            throws Exception {
-        // Given
+    private static BrokerSecurity withCertificateOf(String host, String algorithm, Path folder) throws Exception {
         Path file = folder.resolve("store.p12");
         try (InputStream store = TlsContext.class.getResourceAsStream(host + ".p12")) {
             Files.copy(store, file);
         }
-        BrokerSecurity security = security(
+        return security(
                 SecurityProtocol.SSL,
                 Map.of(
                         "ssl.endpoint.identification.algorithm",
@@ -110,6 +88,43 @@ class SecuredLinksTest {
                         file.toString(),
                         "ssl.truststore.password",
                         "secret"));
+    }
+
+    private static NettyBrokerLinks links(BrokerSecurity security) {
+        return new NettyBrokerLinks(1, 10_000, id -> {}, Time.SYSTEM, peer -> security.link(peer.listenerName()));
+    }
+
+    private static BrokerLink open(NettyBrokerLinks links, SecurityProtocol protocol, TestSocketServer peer) {
+        return links.open(2, new EndPoint(protocol.name(), protocol, "127.0.0.1", peer.port()), "1");
+    }
+
+    /** Returns "answered", or the reason of the failure. */
+    private static String send(BrokerLink link) throws Exception {
+        return sendAsync(link).get();
+    }
+
+    private static CompletableFuture<String> sendAsync(BrokerLink link) {
+        CompletableFuture<String> outcome = new CompletableFuture<>();
+        link.send(new MetadataRequestData(), TestClient.METADATA_VERSION, 10_000, new ResponseHandler() {
+            @Override
+            public void onResponse(ApiMessage response, Runnable release) {
+                outcome.complete("answered");
+            }
+
+            @Override
+            public void onFailure(LinkException failure) {
+                outcome.complete(failure.getMessage());
+            }
+        });
+        return outcome;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"localhost, https, answered", "elsewhere, https, TLS handshake failed", "elsewhere, '', answered"})
+    void shouldCheckTheHostOfATrustedCertificate(String host, String algorithm, String expected, @TempDir Path folder)
+            throws Exception {
+        // Given
+        BrokerSecurity security = withCertificateOf(host, algorithm, folder);
         try (TestSocketServer peer = new TestSocketServer.Builder()
                         .security(security.listener("SSL"))
                         .start();
@@ -145,6 +160,42 @@ class SecuredLinksTest {
             assertEquals(first, logins.take());
             assertEquals("answered", send(link));
             assertTrue(logins.isEmpty());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void shouldLogAnInterruptedHandshakeOnlyIfThePeerHasEndedIt(boolean byPeer, @TempDir Path folder) throws Exception {
+        // Given
+        StringWriter log = new StringWriter();
+        WriterAppender appender = new WriterAppender(new PatternLayout("%p %m%n"), log);
+        Logger logger = Logger.getLogger("io.barnabas.server.network.outgoing");
+        logger.addAppender(appender);
+        try (ServerSocket peer = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+                NettyBrokerLinks links = links(withCertificateOf("localhost", "", folder))) {
+            SecurityProtocol protocol = SecurityProtocol.SSL;
+            BrokerLink link =
+                    links.open(2, new EndPoint(protocol.name(), protocol, "127.0.0.1", peer.getLocalPort()), "1");
+            CompletableFuture<String> outcome = sendAsync(link);
+            try (Socket accepted = peer.accept()) {
+                assertTrue(accepted.getInputStream().read() >= 0);
+
+                // When
+                if (byPeer) {
+                    accepted.shutdownOutput();
+                } else {
+                    link.close();
+                }
+                outcome.get();
+                accepted.getInputStream().readAllBytes();
+                link.loop().submit(() -> {}).get();
+            }
+
+            // Then
+            String error = "ERROR Could not connect to broker 2 at 127.0.0.1:" + peer.getLocalPort();
+            assertEquals(byPeer, log.toString().contains(error), log::toString);
+        } finally {
+            logger.removeAppender(appender);
         }
     }
 

@@ -208,7 +208,10 @@ final class ConnectAttempt {
 
     private void refused(LinkConnection connection, String reason) {
         connection.end();
-        NettyBrokerLink.LOG.error("Could not connect to {}: {}", link, reason);
+        // Closing the link also fails its handshake.
+        if (!link.isClosed()) {
+            NettyBrokerLink.LOG.error("Could not connect to {}: {}", link, reason);
+        }
         link.onNotConnected(this, false, reason);
     }
 }

@@ -298,6 +298,11 @@ final class NettyBrokerLink implements BrokerLink {
         });
     }
 
+    boolean isClosed() {
+        assert inLoop();
+        return closed;
+    }
+
     String clientId() {
         return clientId;
     }
