@@ -58,6 +58,8 @@ class MirrorMakerIT {
                     Map.of("BARNABAS_NO_CDS", "1"),
                     "connect-mirror-maker.sh",
                     settings(apache, ours).toString())) {
+                mirrorMaker.awaitLine("Kafka MirrorMaker started", Duration.ofMinutes(5));
+
                 // Then
                 awaitCopy(ours, "apache.orders", mirrorMaker);
                 awaitCopy(apache, "ours.payments", mirrorMaker);
