@@ -48,7 +48,8 @@ class OptionNamesIT {
             "kafka-configs.sh", List.of("--group="),
             "kafka-consumer-groups.sh", List.of("--validate-regex="),
             "kafka-dump-log.sh", List.of("--broker-config=", "--key-file="),
-            "kafka-e2e-latency.sh", List.of("--help"));
+            "kafka-e2e-latency.sh", List.of("--help"),
+            "kafka-replica-verification.sh", List.of("--command-config=", "--compacted"));
 
     /** Our additions to the subcommands of Apache's commands. */
     private static final Set<String> ADDED_SUBCOMMANDS = Set.of("kafka-features.sh check-transactions");
