@@ -1,6 +1,7 @@
 package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
@@ -220,6 +221,13 @@ public sealed interface ControllerRecord {
         @Override
         public void replay(ControllerContext context) {
             context.setDemoted(demoted);
+        }
+    }
+
+    record LinksObserved(BrokenLinks links) implements Observed {
+        @Override
+        public void replay(ControllerContext context) {
+            context.setLinks(links);
         }
     }
 

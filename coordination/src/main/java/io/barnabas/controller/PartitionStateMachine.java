@@ -241,6 +241,8 @@ final class PartitionStateMachine {
     private boolean mayTakeOver(int replica, TopicPartition partition, LeaderAndIsr now) {
         return context.canLead(replica, partition)
                 && !context.demotedBrokers().contains(replica)
+                && (!now.hasLeader()
+                        || context.cutsTowards(replica, partition) <= context.cutsTowards(now.leader(), partition))
                 && (!context.isDamaged(replica, partition) || context.isDamaged(now.leader(), partition));
     }
 
