@@ -1,6 +1,7 @@
 package io.barnabas.partition;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,8 @@ final class IsrRules {
             }
         }
         // The leaving replicas still count, because the controller can elect them until it has stored the change.
-        return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), remaining, leader.isr(), false);
+        return new IsrProposal(
+                leader.leaderEpoch(), leader.partitionEpoch(), remaining, leader.isr(), false, List.of());
     }
 
     static boolean needsShrink(Leader leader, long leaderEndOffset, long nowMs, long lagTimeMaxMs) {
@@ -69,6 +71,22 @@ final class IsrRules {
         List<Integer> joined = new ArrayList<>(leader.isr());
         joined.add(brokerId);
         // The joining replica counts at once, because the controller can elect it before the response arrives.
-        return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), joined, joined, true);
+        return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), joined, joined, true, List.of());
+    }
+
+    /**
+     * Offers the partition. The ISR gets another order, so that a controller which elects nobody still raises the partition epoch. That
+     * withdraws the offer, with all its copies in the network.
+     *
+     * @param successors other members of the ISR
+     * @return null without successors, or when a proposal is pending
+     */
+    static @Nullable IsrProposal offer(Leader leader, List<Integer> successors) {
+        if (leader.pending() != null || successors.isEmpty()) {
+            return null;
+        }
+        List<Integer> rotated = new ArrayList<>(leader.isr());
+        Collections.rotate(rotated, -1);
+        return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), rotated, rotated, false, successors);
     }
 }

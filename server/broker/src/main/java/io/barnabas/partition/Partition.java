@@ -63,6 +63,11 @@ public final class Partition {
 
     private volatile @Nullable EpochEndOffset keptEnd;
 
+    /** The end of the records that may have been acknowledged without waiting for the followers. */
+    private volatile long leaderAckedOffset;
+    /** The time of the last append with acks=0. */
+    private volatile long unacknowledgedAppendMs = NEVER;
+
     private BooleanSupplier ownerCheck = () -> true;
 
     private final InSyncSet inSyncSet = new InSyncSet(this);
@@ -164,6 +169,8 @@ public final class Partition {
             next = current.toLeader(leaderAndIsr, localBrokerId, endOffset, nowMs.getAsLong());
             if (next.leadingSinceEpoch() == next.leaderEpoch()) {
                 takenOverMs = current instanceof Offline ? NEVER : nowMs.getAsLong();
+                // The log does not tell the acks of earlier records.
+                leaderAckedOffset = endOffset;
             }
         }
         state = next;
@@ -268,8 +275,15 @@ public final class Partition {
         Leader leader = leaderOrThrow();
         PartitionLog current = log;
         int minimum = leader.effectiveMinInSyncReplicas(current.config().minInSyncReplicas());
+        boolean isOffered = leader.pending() != null && leader.pending().isOffer();
+        boolean isAckedByLeader = false;
         for (LeaderAppend append : appends) {
-            if (append.needsAllReplicas() && leader.isr().size() < minimum) {
+            isAckedByLeader |= !isOffered && !append.needsAllReplicas();
+            if (isOffered) {
+                append.refuse(new ApiException(
+                        Errors.NOT_ENOUGH_REPLICAS,
+                        "The followers of " + topicPartition + " cannot reach its leader, which is handing it over"));
+            } else if (append.needsAllReplicas() && leader.isr().size() < minimum) {
                 append.refuse(new ApiException(
                         Errors.NOT_ENOUGH_REPLICAS,
                         "The size of the current ISR " + leader.isr() + " is insufficient to satisfy the min.isr"
@@ -281,7 +295,23 @@ public final class Partition {
             }
         }
         current.appendAsLeader(appends, leader.leaderEpoch());
+        if (isAckedByLeader) {
+            leaderAckedOffset = current.logEndOffset();
+        }
         maybeAdvanceHighWatermark(leader);
+    }
+
+    long leaderAckedOffset() {
+        return leaderAckedOffset;
+    }
+
+    /** Notes that a producer writes with acks=0. */
+    public void onUnacknowledgedAppend() {
+        unacknowledgedAppendMs = nowMs.getAsLong();
+    }
+
+    long unacknowledgedAppendMs() {
+        return unacknowledgedAppendMs;
     }
 
     private boolean isTakenOver() {

@@ -10,6 +10,7 @@ import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.metadata.LeaderAndIsr;
+import io.barnabas.metadata.LeadershipOffer;
 import io.barnabas.server.replica.InSyncReplicas.Proposal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,6 +46,9 @@ final class AlterPartitionMessages {
                     .setLeaderEpoch(proposal.leaderEpoch())
                     .setLeaderRecoveryState(version == 0 ? LeaderAndIsr.RECOVERED : proposal.leaderRecoveryState())
                     .setPartitionEpoch(proposal.partitionEpoch());
+            if (!proposal.successors().isEmpty()) {
+                partition.unknownTaggedFields().add(LeadershipOffer.encode(proposal.successors()));
+            }
             if (version >= FIRST_VERSION_WITH_EPOCHS) {
                 partition.setNewIsrWithEpochs(members(proposal, brokerId, brokerEpoch));
             } else {

@@ -45,7 +45,14 @@ class LeaderSideTest {
         // Then
         assertEquals(
                 List.of(new InSyncReplicas.Proposal(
-                        TP, ReplicaFixture.TOPIC_ID, 3, 8, List.of(0, 2, 1), List.of(50L, 77L, 66L), (byte) 0)),
+                        TP,
+                        ReplicaFixture.TOPIC_ID,
+                        3,
+                        8,
+                        List.of(0, 2, 1),
+                        List.of(50L, 77L, 66L),
+                        (byte) 0,
+                        List.of())),
                 broker.peers.proposals.stream()
                         .map(FakePeers.Proposed::proposal)
                         .toList());

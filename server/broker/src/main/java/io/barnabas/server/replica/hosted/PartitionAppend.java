@@ -395,6 +395,9 @@ public final class PartitionAppend {
     }
 
     private LeaderAppend toLeaderAppend() {
+        if (operation.requiredAcks() == 0) {
+            requireNonNull(hosted).partition().onUnacknowledgedAppend();
+        }
         LeaderAppend append = new LeaderAppend(records(), context, operation.requiredAcks() == Partition.ACKS_ALL);
         if (unpacked != null && unpacked.failure() != null) {
             append.refuse(unpacked.failure());

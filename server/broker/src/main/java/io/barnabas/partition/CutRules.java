@@ -1,0 +1,116 @@
+package io.barnabas.partition;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.metadata.BrokenLinks;
+import io.barnabas.storage.log.PartitionLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides what a leader does whose followers cannot reach it: go on without them, offer the partition, or keep it. It changes nothing, so
+ * any thread may ask. See docs/decisions/27-broken-links.md.
+ *
+ * @param leader the partition's state
+ * @param isFetching whether a broker's fetches still arrive, whatever it reports
+ * @param isOnline whether a replica's broker is registered, and its disk has not failed
+ */
+public record CutRules(
+        Partition partition, Leader leader, BrokenLinks links, IntPredicate isFetching, IntPredicate isOnline) {
+    /** The default of metadata.max.age.ms. For so long, a producer with acks=0 could send to a former leader, and would not repeat that. */
+    private static final long METADATA_AGE_MS = 300_000;
+
+    /** The cut-off followers that the high watermark waits for. Empty unless enough others are in sync. */
+    public List<Replica> toDrop() {
+        PartitionLog log = partition.log();
+        if (log.highWatermark() == log.logEndOffset() || !hasEnoughInSync()) {
+            return List.of();
+        }
+        return leader.followers().stream()
+                .filter(follower -> isCutOff(follower.brokerId())
+                        && (leader.isInSync(follower.brokerId())
+                                || follower.progress().lastCaughtUpTimeMs() > 0))
+                .toList();
+    }
+
+    /** Whether a shrink must wait for the proof of a cut. It could remove the only successors, and would commit nothing. */
+    public boolean awaitsProof() {
+        return !hasEnoughInSync() && leader.isr().stream().anyMatch(id -> isSilent(id) && !isCutOff(id));
+    }
+
+    /** The replicas to which the partition should be offered. */
+    public List<Integer> successors() {
+        return cannotCommit() && obstacle().isEmpty()
+                ? candidates().filter(this::hasAcknowledged).toList()
+                : List.of();
+    }
+
+    /** Says in a clause why this leader keeps a partition that it cannot commit. Empty if that is not the case. */
+    public Optional<String> whyKept() {
+        return cannotCommit() ? obstacle() : Optional.empty();
+    }
+
+    private Optional<String> obstacle() {
+        if (partition.unacknowledgedAppendMs() > partition.nowMs() - METADATA_AGE_MS) {
+            return Optional.of("a producer has written to it with acks=0, and would lose records");
+        }
+        if (followers().noneMatch(this::hasAcknowledged)) {
+            return Optional.of(
+                    "only this broker has records that were written with acks=0 or 1, or before it became the leader");
+        }
+        if (!links.isCutOff(leader.leaderId())) {
+            return Optional.of("only one broker reports that it cannot reach this one");
+        }
+        return candidates().noneMatch(this::hasAcknowledged)
+                ? Optional.of("no in-sync replica has all acknowledged records and is reached by enough others")
+                : Optional.empty();
+    }
+
+    private boolean hasEnoughInSync() {
+        return leader.isr().stream().filter(id -> !isSilent(id)).count() >= minIsr();
+    }
+
+    /** A replica outside the ISR counts too, because it can catch up. */
+    private boolean cannotCommit() {
+        return followers().anyMatch(this::isCutOff)
+                && onlineReplicas().filter(id -> !isCutOff(id)).count() < minIsr();
+    }
+
+    /** The in-sync followers that could commit as the leader. */
+    private Stream<Integer> candidates() {
+        return followers()
+                .filter(id -> leader.isInSync(id)
+                        && isOnline.test(id)
+                        && onlineReplicas()
+                                        .filter(other -> links.works(other, id))
+                                        .count()
+                                >= minIsr());
+    }
+
+    private boolean hasAcknowledged(int follower) {
+        long fetched = requireNonNull(leader.follower(follower)).progress().logEndOffset();
+        return Math.max(fetched, partition.log().highWatermark()) >= partition.leaderAckedOffset();
+    }
+
+    private Stream<Integer> followers() {
+        return leader.followers().stream().map(Replica::brokerId);
+    }
+
+    private Stream<Integer> onlineReplicas() {
+        return Stream.concat(Stream.of(leader.leaderId()), followers().filter(isOnline::test));
+    }
+
+    private boolean isSilent(int replica) {
+        return links.isSilent(replica, leader.leaderId()) && !isFetching.test(replica);
+    }
+
+    private boolean isCutOff(int replica) {
+        return links.isCut(replica, leader.leaderId()) && !isFetching.test(replica);
+    }
+
+    private int minIsr() {
+        return leader.effectiveMinInSyncReplicas(partition.log().config().minInSyncReplicas());
+    }
+}
