@@ -6,6 +6,9 @@ import java.util.concurrent.CompletableFuture;
 /** Checks whether a process listens at a broker's address. */
 @FunctionalInterface
 public interface BrokerProbe {
+    /** The unanswered TCP keepalives, one a second, that end an idle connection. It outlasts a cut of five seconds. */
+    int KEEPALIVES = 6;
+
     /** The result of a check. */
     enum Finding {
         /**
@@ -31,13 +34,27 @@ public interface BrokerProbe {
         void close();
     }
 
-    /**
-     * Keeps an idle connection open, so that its end is noticed at once. Not needed where the network reports broken
-     * connections.
-     *
-     * @param onEnd called once, on any thread, when the connection ends or cannot be made; not when it is closed from here
-     */
-    default Held hold(EndPoint endPoint, Runnable onEnd) {
+    /** Receives the fate of an idle connection, on any thread. */
+    @FunctionalInterface
+    interface Holder {
+        /** The number of earlier attempts that got no connection. It selects one of the host's addresses. */
+        default int failedAttempts() {
+            return 0;
+        }
+
+        default void onConnected() {}
+
+        /**
+         * Called once when the connection ends or cannot be made, but not when it is closed from here.
+         *
+         * @param timedOut whether it was open, and the other host has not answered the {@link #KEEPALIVES}
+         */
+        void onEnd(String reason, boolean timedOut);
+    }
+
+    /** Keeps an idle connection open, so that its end is noticed at once. The caller limits the time for connecting. */
+    default Held hold(EndPoint endPoint, Holder holder) {
+        holder.onConnected();
         return () -> {};
     }
 }

@@ -123,8 +123,13 @@ public interface ClusterCoordination extends AutoCloseable {
 
     ProducerIdAllocator producerIdAllocator(int brokerId);
 
-    /** Begins to watch over the other brokers' processes. Call once, after registering; does nothing when disabled. */
-    void startFailureDetection(FailureDetectionConfig config);
+    /** Begins to watch over the other brokers' processes and links. Call once, after registering; does nothing when disabled. */
+    void startFailureDetection(FailureDetectionConfig config, LinkListener listener);
+
+    /** The brokers to which the failure detector has had no connection for some seconds. Thread-safe. */
+    List<LinkFailure> silentLinks();
+
+    BrokerRelay relay();
 
     /**
      * Tells the failure detector that a connection to that broker was refused or broke. The detector then checks the

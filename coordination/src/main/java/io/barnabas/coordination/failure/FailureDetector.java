@@ -1,16 +1,20 @@
 package io.barnabas.coordination.failure;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
-import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.FailureDetectionConfig;
+import io.barnabas.coordination.LinkFailure;
+import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.failure.FailureRules.Situation;
 import io.barnabas.coordination.failure.FailureRules.Verdict;
 import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import java.util.List;
@@ -20,7 +24,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,8 @@ import org.slf4j.LoggerFactory;
  * <p>A broker is reported only if it has accepted a connection from this broker since its registration. If the address
  * never worked from here, a refused connection proves nothing about the process.
  *
+ * <p>The {@link LinkMonitor} finds the brokers that run, but cannot be reached.
+ *
  * <p>Only the loop's thread uses the state. Each registration of this broker is one generation of the loop.
  */
 public final class FailureDetector {
@@ -53,7 +58,6 @@ public final class FailureDetector {
     /** The number of checks of a reported broker after which other brokers may remove it too. */
     private static final int PATIENCE = 4;
 
-    private static final long HOLD_AGAIN_MS = 1_000;
     private static final Backoff FIRST_CONTACT_BACKOFF = new Backoff(100, 5_000);
 
     private final CoordinationEnvironment environment;
@@ -64,8 +68,11 @@ public final class FailureDetector {
     private final BrokerRemoval removal;
     private final Set<Integer> hints = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Peer> peers = new TreeMap<>();
-    /** Connections to the others; also touched when this broker stops. */
-    private final Map<Integer, BrokerProbe.Held> held = new ConcurrentSkipListMap<>();
+    private final StoreRelay relay;
+    private final LinkListener listener;
+    private final MetadataStore store;
+    /** Null without a registration. */
+    private volatile @Nullable LinkMonitor links;
 
     private int self = -1;
 
@@ -92,7 +99,12 @@ public final class FailureDetector {
             MetadataStore store,
             CoordinationEnvironment environment,
             ScheduledExecutorService loop,
-            FailureDetectionConfig config) {
+            FailureDetectionConfig config,
+            StoreRelay relay,
+            LinkListener listener) {
+        this.store = store;
+        this.relay = relay;
+        this.listener = listener;
         this.environment = environment;
         this.loop = new Loop(loop, environment.time());
         this.marks = new FailureMarks(store, environment, this.loop, this::onMarks);
@@ -106,6 +118,7 @@ public final class FailureDetector {
         loop.execute(() -> {
             forget();
             self = own.id();
+            links = new LinkMonitor(own, store, environment, loop, relay, listener);
             marks.begin(
                     own.id(), own.epoch(), endPoint(own).map(EndPoint::address).orElse(""));
             brokers.begin();
@@ -119,7 +132,10 @@ public final class FailureDetector {
 
     /** Stops objecting to reports about this broker, which is shutting down. */
     public void leave() {
-        loop.execute(marks::leave);
+        loop.execute(() -> {
+            marks.leave();
+            links().ifPresent(LinkMonitor::leave);
+        });
     }
 
     /** Checks a broker after a connection to it was refused or broke. See {@link ClusterCoordination#suspect}. */
@@ -134,12 +150,24 @@ public final class FailureDetector {
 
     /** Closes the connections to the others. From any thread, after the loop has ended or is about to. */
     public void close() {
-        held.keySet().forEach(this::release);
+        links().ifPresent(LinkMonitor::close);
+    }
+
+    /** See {@link ClusterCoordination#silentLinks}. */
+    public List<LinkFailure> silentLinks() {
+        return links().map(LinkMonitor::failures).orElse(List.of());
+    }
+
+    private Optional<LinkMonitor> links() {
+        return Optional.ofNullable(links);
     }
 
     private void forget() {
         loop.nextGeneration();
-        held.keySet().forEach(this::release);
+        close();
+        links = null;
+        relay.onUnregistered();
+        listener.onBrokenLinks(BrokenLinks.NONE);
         peers.clear();
         brokers.end();
         marks.end();
@@ -147,19 +175,21 @@ public final class FailureDetector {
 
     private void onMarks() {
         assert loop.inLoop();
+        requireNonNull(links).onChange(brokers.live(), marks.all());
         checkReports();
         judgeAll();
     }
 
     private void onBrokers() {
         assert loop.inLoop();
+        LinkMonitor monitor = requireNonNull(links);
         Map<Integer, BrokerRegistration> live = new TreeMap<>();
         brokers.live().forEach(broker -> live.put(broker.id(), broker));
         for (Peer peer : List.copyOf(peers.values())) {
             BrokerRegistration now = live.get(peer.broker.id());
             if (now == null || now.epoch() != peer.broker.epoch() || hasMoved(peer, now)) {
                 peers.remove(peer.broker.id());
-                release(peer.broker.id());
+                monitor.remove(peer.broker.id());
                 if (peer.reported) {
                     withdraw(peer);
                 }
@@ -172,9 +202,11 @@ public final class FailureDetector {
                     Peer peer = new Peer(broker, endPoint);
                     peers.put(broker.id(), peer);
                     awaitFirstContact(peer, 1);
+                    monitor.add(broker, endPoint, () -> onHint(broker.id()));
                 });
             }
         }
+        monitor.onChange(brokers.live(), marks.all());
         judgeAll();
     }
 
@@ -187,7 +219,6 @@ public final class FailureDetector {
         probe(peer, finding -> {
             if (finding == Finding.RESPONDS) {
                 peer.responded = true;
-                hold(peer);
                 checkReports();
             } else {
                 loop.schedule(
@@ -199,31 +230,6 @@ public final class FailureDetector {
                         FIRST_CONTACT_BACKOFF.afterFailures(attempt));
             }
         });
-    }
-
-    /** Keeps an idle connection to the broker. When it closes, the broker is checked at once. */
-    private void hold(Peer peer) {
-        Runnable onEnd = loop.callback(() -> {
-            if (isCurrent(peer)) {
-                onHint(peer.broker.id());
-                loop.schedule(() -> holdAgain(peer), HOLD_AGAIN_MS);
-            }
-        });
-        release(peer.broker.id());
-        held.put(peer.broker.id(), environment.probe().hold(peer.endPoint, onEnd));
-    }
-
-    private void holdAgain(Peer peer) {
-        if (isCurrent(peer)) {
-            hold(peer);
-        }
-    }
-
-    private void release(int brokerId) {
-        BrokerProbe.Held connection = held.remove(brokerId);
-        if (connection != null) {
-            connection.close();
-        }
     }
 
     /** Treats the reports of other brokers as hints to check the reported broker. */

@@ -7,23 +7,28 @@ import io.barnabas.common.DaemonThreads;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.metadata.EndPoint;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
 import java.util.concurrent.Executor;
+import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Idle connections to other brokers, kept to notice at once when the other end closes. They share one thread, which
+ * Idle connections to other brokers, kept to notice at once when the other end closes, and soon when it is cut off. They share one thread, which
  * runs while there are connections.
  */
 final class HeldConnections {
     private static final Logger LOG = LoggerFactory.getLogger(HeldConnections.class);
+
+    private static final int KEEPALIVE_IDLE_S = 2;
 
     private final Executor resolver;
 
@@ -42,23 +47,33 @@ final class HeldConnections {
         this.resolver = resolver;
     }
 
-    BrokerProbe.Held hold(EndPoint endPoint, Runnable onEnd) {
-        Connection connection = new Connection(onEnd);
+    BrokerProbe.Held hold(EndPoint endPoint, BrokerProbe.Holder holder) {
+        Connection connection = new Connection(holder);
         resolver.execute(() -> connect(connection, endPoint));
         return connection::close;
     }
 
     private void connect(Connection connection, EndPoint endPoint) {
         try {
-            InetSocketAddress address = new InetSocketAddress(endPoint.host(), endPoint.port());
-            if (address.isUnresolved()) {
-                connection.end();
-                return;
-            }
+            InetAddress[] hosts = InetAddress.getAllByName(endPoint.host());
+            var address =
+                    new InetSocketAddress(hosts[connection.holder.failedAttempts() % hosts.length], endPoint.port());
             connection.connect(channel(), address);
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("{} cannot be connected to", endPoint.address(), e);
-            connection.end();
+            connection.end(
+                    (e instanceof UnknownHostException ? "its host is not known: " : "") + e.getMessage(), false);
+        }
+    }
+
+    private static void keepAlive(AsynchronousSocketChannel channel) {
+        try {
+            channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true)
+                    .setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 1)
+                    .setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, BrokerProbe.KEEPALIVES)
+                    .setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEPALIVE_IDLE_S);
+        } catch (IOException | UnsupportedOperationException e) {
+            LOG.debug("The connection keeps the system's times for keepalives", e);
         }
     }
 
@@ -81,7 +96,7 @@ final class HeldConnections {
 
     /** One connection, from the attempt to connect until it is closed. */
     private final class Connection implements CompletionHandler<Integer, Void> {
-        private final Runnable onEnd;
+        private final BrokerProbe.Holder holder;
         private final ByteBuffer ignored = ByteBuffer.allocate(64);
 
         @GuardedBy("this")
@@ -90,8 +105,8 @@ final class HeldConnections {
         @GuardedBy("this")
         private boolean ended;
 
-        Connection(Runnable onEnd) {
-            this.onEnd = onEnd;
+        Connection(BrokerProbe.Holder holder) {
+            this.holder = holder;
         }
 
         void connect(AsynchronousSocketChannel made, InetSocketAddress address) {
@@ -105,13 +120,15 @@ final class HeldConnections {
             made.connect(address, null, new CompletionHandler<Void, Void>() {
                 @Override
                 public void completed(Void nothing, Void attachment) {
+                    holder.onConnected();
+                    keepAlive(made);
                     read();
                 }
 
                 @Override
                 public void failed(Throwable thrown, Void attachment) {
                     LOG.debug("{} cannot be connected to", address, thrown);
-                    end();
+                    end(String.valueOf(thrown.getMessage()), false);
                 }
             });
         }
@@ -122,19 +139,18 @@ final class HeldConnections {
                 made = channel;
             }
             try {
-                requireNonNull(made).setOption(StandardSocketOptions.SO_KEEPALIVE, true);
                 ignored.clear();
-                made.read(ignored, null, this);
-            } catch (IOException | RuntimeException e) {
+                requireNonNull(made).read(ignored, null, this);
+            } catch (RuntimeException e) {
                 LOG.debug("The connection is of no use", e);
-                end();
+                end("the connection was closed", false);
             }
         }
 
         @Override
         public void completed(Integer length, Void attachment) {
             if (length < 0) {
-                end();
+                end("the connection was closed", false);
             } else {
                 read();
             }
@@ -143,13 +159,15 @@ final class HeldConnections {
         @Override
         public void failed(Throwable thrown, Void attachment) {
             LOG.debug("The connection broke", thrown);
-            end();
+            // The JDK has no type for either case. A time-out can also come as the last ICMP error.
+            String reason = String.valueOf(thrown.getMessage());
+            end(reason, !reason.contains("reset"));
         }
 
         /** Called when the peer has closed the connection or it has failed. */
-        void end() {
+        void end(String reason, boolean timedOut) {
             if (close()) {
-                onEnd.run();
+                holder.onEnd(reason, timedOut);
             }
         }
 

@@ -2,6 +2,7 @@ package io.barnabas.coordination.failure;
 
 import io.barnabas.common.DaemonThreads;
 import io.barnabas.coordination.BrokerProbe;
+import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.metadata.EndPoint;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -22,7 +23,9 @@ public final class SocketBrokerProbe implements BrokerProbe {
     private static final long IDLE_S = 10;
 
     private final Executor executor = DaemonThreads.pool("broker-probe", MAX_THREADS, MAX_WAITING, IDLE_S);
-    private final HeldConnections held = new HeldConnections(executor);
+    /** With threads of its own, because probes of broken links take their whole time. */
+    private final HeldConnections held =
+            new HeldConnections(DaemonThreads.pool("broker-probe", MAX_THREADS, MAX_WAITING, IDLE_S));
 
     @Override
     public CompletableFuture<Finding> probe(EndPoint endPoint) {
@@ -35,9 +38,9 @@ public final class SocketBrokerProbe implements BrokerProbe {
     }
 
     @Override
-    public Held hold(EndPoint endPoint, Runnable onEnd) {
+    public Held hold(EndPoint endPoint, Holder holder) {
         try {
-            return held.hold(endPoint, onEnd);
+            return held.hold(endPoint, holder);
         } catch (RejectedExecutionException e) {
             LOG.debug("too many connections are wanted already; {} is not watched", endPoint.address());
             return () -> {};

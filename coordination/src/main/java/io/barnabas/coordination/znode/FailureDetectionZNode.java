@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * {@code /barnabas/failure_detection/*}: the reports of the failure detectors. Apache's brokers do not use this folder.
- * The names contain all information, so that one listing shows every broker the same state. The data is for operators.
+ * The names contain all information about dead brokers, so that one listing shows every broker the same state. Their data is for operators.
  * All nodes are ephemeral, so the reports of a dead broker disappear with its session.
  */
 public final class FailureDetectionZNode {
@@ -34,7 +34,9 @@ public final class FailureDetectionZNode {
         /**
          * The broker was alive when its registration of this epoch was removed. While the mark exists, it is not removed again.
          */
-        SPARED("spared");
+        SPARED("spared"),
+        /** The broker has broken links. The data is a {@link LinkReport}. */
+        LINKS("links");
 
         private final String word;
 

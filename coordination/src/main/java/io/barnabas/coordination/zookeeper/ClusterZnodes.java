@@ -71,7 +71,7 @@ public final class ClusterZnodes implements AutoCloseable {
             Pattern.compile("((/barnabas)?/config/changes|/kafka-acl(-extended)?-changes"
                     + "|/delegation_token/token_changes|/(isr_change|log_dir_event)_notification"
                     + "|/barnabas/(progress|eligible_replicas|unclean_starts|clean_stops|failure_detection|controller_standbys)"
-                    + ")/.*");
+                    + "|/barnabas/relay)/.*");
 
     /** The znodes that change all the time, and that need not fit any other. They are read once. */
     private static final Pattern BUSY =

@@ -42,7 +42,7 @@ class SocketBrokerProbeTest {
         EndPoint nowhere = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "no-such-host.invalid", 9092);
         assertEquals(Finding.UNREACHABLE, Await.value(probe.probe(nowhere)));
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        probe.hold(nowhere, () -> ended.complete(null));
+        probe.hold(nowhere, (reason, timedOut) -> ended.complete(null));
         Await.value(ended);
     }
 
@@ -50,7 +50,7 @@ class SocketBrokerProbeTest {
     void shouldNoticeAtOnceThatAHeldConnectionEnds() throws IOException {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         try (ServerSocket listener = listener()) {
-            probe.hold(at(listener.getLocalPort()), () -> ended.complete(null));
+            probe.hold(at(listener.getLocalPort()), (reason, timedOut) -> ended.complete(null));
             try (Socket accepted = listener.accept()) {
                 accepted.getOutputStream().write(new byte[200]);
                 assertFalse(ended.isDone());
@@ -63,7 +63,7 @@ class SocketBrokerProbeTest {
     void shouldSayNothingOfAConnectionThatIsGivenUpHere() throws IOException {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         try (ServerSocket listener = listener()) {
-            BrokerProbe.Held held = probe.hold(at(listener.getLocalPort()), () -> ended.complete(null));
+            BrokerProbe.Held held = probe.hold(at(listener.getLocalPort()), (reason, timedOut) -> ended.complete(null));
             try (Socket accepted = listener.accept()) {
                 held.close();
                 held.close();

@@ -10,6 +10,7 @@ import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.FailureDetectionConfig;
+import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.Timeline;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
@@ -20,6 +21,7 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.coordination.znode.FailureDetectionZNode;
+import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import java.util.HashSet;
@@ -31,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Brokers that only run their failure detectors, with a simulated network and the in-memory store. */
 final class WatchedCluster {
@@ -43,19 +46,33 @@ final class WatchedCluster {
     private final Set<Integer> listening = new HashSet<>();
     private final Map<List<Integer>, Finding> links =
             new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));
-    /** The listeners of the held connections, with their ports. */
-    private final Map<Runnable, Integer> held = new LinkedHashMap<>();
+    /** The listeners of the held connections, with their brokers and the ports they go to. */
+    private final Map<BrokerProbe.Holder, List<Integer>> held = new LinkedHashMap<>();
 
     /** One process. */
-    static final class Member {
+    static final class Member implements LinkListener {
         final InMemoryMetadataStore store;
         final Timeline.Loop loop;
+        final StoreRelay relay;
         final FailureDetector detector;
+        final Set<Integer> fetching = new HashSet<>();
+        BrokenLinks links = BrokenLinks.NONE;
 
-        Member(InMemoryMetadataStore store, Timeline.Loop loop, FailureDetector detector) {
+        Member(InMemoryMetadataStore store, Timeline.Loop loop, CoordinationEnvironment environment) {
             this.store = store;
             this.loop = loop;
-            this.detector = detector;
+            this.relay = new StoreRelay(store, environment, loop);
+            this.detector = new FailureDetector(store, environment, loop, CONFIG, relay, this);
+        }
+
+        @Override
+        public void onBrokenLinks(BrokenLinks now) {
+            links = now;
+        }
+
+        @Override
+        public boolean isFetching(int brokerId) {
+            return fetching.contains(brokerId);
         }
     }
 
@@ -92,7 +109,7 @@ final class WatchedCluster {
                 new NoRegistrationMemory(),
                 name -> loop,
                 new Metrics());
-        Member member = new Member(store, loop, new FailureDetector(store, environment, loop, CONFIG));
+        Member member = new Member(store, loop, environment);
         members.put(id, member);
         member.detector.onRegistered(register(store, id));
         pass(0);
@@ -205,24 +222,37 @@ final class WatchedCluster {
             }
 
             @Override
-            public Held hold(EndPoint endPoint, Runnable onEnd) {
-                if (listening.contains(endPoint.port())) {
-                    held.put(onEnd, endPoint.port());
-                } else {
-                    onEnd.run();
+            public Held hold(EndPoint endPoint, Holder holder) {
+                Finding finding = probe(endPoint).join();
+                if (finding == Finding.RESPONDS) {
+                    held.put(holder, List.of(id, endPoint.port()));
+                    holder.onConnected();
+                } else if (finding == Finding.REFUSED) {
+                    holder.onEnd("refused", false);
                 }
-                return () -> held.remove(onEnd);
+                return () -> held.remove(holder);
             }
         };
     }
 
     /** Closes the connections that others hold to the broker, and returns their number. */
     int closeHeld(int id) {
-        List<Runnable> closed =
-                held.keySet().stream().filter(onEnd -> held.get(onEnd) == id).toList();
-        closed.forEach(held::remove);
-        closed.forEach(Runnable::run);
-        return closed.size();
+        return endHeld(link -> link.get(1) == id, false);
+    }
+
+    /** The keepalives from one broker to another have just timed out, and new connections get no answer. */
+    void cut(int id, int other) {
+        from(id, other, Finding.UNREACHABLE);
+        endHeld(List.of(id, other)::equals, true);
+    }
+
+    private int endHeld(Predicate<List<Integer>> link, boolean timedOut) {
+        List<BrokerProbe.Holder> ended = held.keySet().stream()
+                .filter(holder -> link.test(held.get(holder)))
+                .toList();
+        ended.forEach(held::remove);
+        ended.forEach(holder -> holder.onEnd("ended", timedOut));
+        return ended.size();
     }
 
     private CompletableFuture<Finding> probe(int from, EndPoint endPoint) {
@@ -263,7 +293,7 @@ final class WatchedCluster {
         return marks;
     }
 
-    private Set<String> names(String parent) {
+    Set<String> names(String parent) {
         Set<String> names = new TreeSet<>();
         for (String path : server.dump().keySet()) {
             if (path.startsWith(parent + "/")) {

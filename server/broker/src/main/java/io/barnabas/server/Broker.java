@@ -10,6 +10,7 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
+import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.feature.Feature;
@@ -21,6 +22,7 @@ import io.barnabas.feature.share.coordinator.ShareProgress;
 import io.barnabas.feature.token.DelegationTokens;
 import io.barnabas.feature.token.TokenFeature;
 import io.barnabas.feature.transaction.coordinator.CoordinatorVerifier;
+import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.ConfigEntity;
@@ -42,6 +44,7 @@ import io.barnabas.server.controlplane.ControllerChannelManager;
 import io.barnabas.server.controlplane.ControllerFinder;
 import io.barnabas.server.controlplane.LinkToController;
 import io.barnabas.server.controlplane.LocalBroker;
+import io.barnabas.server.controlplane.RelayedLinks;
 import io.barnabas.server.fetch.FetchSessionCache;
 import io.barnabas.server.fetch.FetchSessions;
 import io.barnabas.server.fetcher.FetcherConfig;
@@ -100,6 +103,7 @@ public final class Broker {
     private final LeaderFetchers fetchers;
     private final ReplicaManager replicaManager;
     private final ControllerFinder controllerFinder;
+    private final RelayedLinks controllerLinks;
     private final LinkToController linkToController;
     private final LocalBroker localBroker;
     private final CoordinatorVerifier transactionVerifier;
@@ -144,14 +148,9 @@ public final class Broker {
                 InterBrokerProtocol.parse(config.interBrokerProtocolVersion().toString());
         this.controllerFinder =
                 new ControllerFinder(brokerId, () -> controller, metadataCache, this::controllerEndPointOf);
-        this.linkToController = new LinkToController(
-                brokerId,
-                controllerFinder,
-                ports.links(),
-                protocol,
-                config.get(ReplicationConfigs.CONTROLLER_SOCKET_TIMEOUT_MS),
-                executors.coordinatorTimers(),
-                ports.time());
+        this.controllerLinks =
+                new RelayedLinks(ports.links(), ports.coordination().relay());
+        this.linkToController = linkToController(protocol);
         this.transactionVerifier = transactionVerifier(protocol);
         this.replicaManager = replicaManager(protocol);
         ports.coordination().addSessionListener(new SessionListener() {
@@ -174,6 +173,17 @@ public final class Broker {
                 limits,
                 ports.plugins().host(),
                 features.get(CoreFeatures.Levels.class).levels()::levels);
+    }
+
+    private LinkToController linkToController(InterBrokerProtocol protocol) {
+        return new LinkToController(
+                brokerId,
+                controllerFinder,
+                controllerLinks,
+                protocol,
+                config.get(ReplicationConfigs.CONTROLLER_SOCKET_TIMEOUT_MS),
+                ports.executors().coordinatorTimers(),
+                ports.time());
     }
 
     private FeatureContext featureContext() {
@@ -376,17 +386,38 @@ public final class Broker {
                                 config.listeners().controllerListenerName(),
                                 config.get(ReplicationConfigs.CONTROLLER_SOCKET_TIMEOUT_MS),
                                 localBroker,
-                                ports.links(),
+                                controllerLinks,
                                 ports.time(),
                                 ports.metrics()));
         features.all().forEach(feature -> feature.start(services));
         replicaManager.start(ports.executors().scheduler(), ports.executors().logMover());
-        ports.coordination().startFailureDetection(config.failureDetection());
+        startFailureDetection();
         long checkpointMs = config.replication().highWatermarkCheckpointIntervalMs();
         if (checkpointMs > 0) {
             logScheduler.scheduleWithFixedDelay(
                     replicaManager::checkpointHighWatermarks, checkpointMs, checkpointMs, TimeUnit.MILLISECONDS);
         }
+    }
+
+    private void startFailureDetection() {
+        controllerLinks.serve(localBroker, controller);
+        ports.coordination().startFailureDetection(config.failureDetection(), new LinkListener() {
+            @Override
+            public void onBrokenLinks(BrokenLinks links) {
+                controller.onBrokenLinks(links);
+                replicaManager.followerLinks().update(links);
+            }
+
+            @Override
+            public void onCut(int otherId) {
+                controllerLinks.onCut(otherId);
+            }
+
+            @Override
+            public boolean isFetching(int otherId) {
+                return replicaManager.followerLinks().isFetching(otherId);
+            }
+        });
     }
 
     private void followDisks() {

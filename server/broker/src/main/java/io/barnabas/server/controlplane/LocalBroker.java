@@ -27,11 +27,33 @@ public final class LocalBroker {
 
     private final ReplicaManager replicaManager;
     private final Executor stateChanges;
+    private final ControllerConnection connection = new ControllerConnection();
 
     /** @param stateChanges runs one task at a time, in order; network threads must not wait for it */
     public LocalBroker(ReplicaManager replicaManager, Executor stateChanges) {
         this.replicaManager = replicaManager;
         this.stateChanges = stateChanges;
+    }
+
+    /**
+     * Passes on a request of a remote controller, unless later ones have overtaken it: see {@link ControllerConnection}.
+     *
+     * @param execution calls {@link #execute}
+     * @return whether it was passed on
+     */
+    public boolean admit(ApiMessage request, long connectionNumber, Runnable execution) {
+        return connection.admit(controllerEpochOf(request), connectionNumber, execution);
+    }
+
+    private static int controllerEpochOf(ApiMessage request) {
+        if (request instanceof LeaderAndIsrRequestData leaderAndIsr) {
+            return leaderAndIsr.controllerEpoch();
+        }
+        if (request instanceof StopReplicaRequestData stopReplica) {
+            return stopReplica.controllerEpoch();
+        }
+        // The query for log ends has no epoch, and changes nothing.
+        return request instanceof UpdateMetadataRequestData update ? update.controllerEpoch() : Integer.MIN_VALUE;
     }
 
     /**

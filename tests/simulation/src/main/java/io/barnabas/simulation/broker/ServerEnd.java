@@ -12,6 +12,7 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.handler.RequestQuota;
+import io.barnabas.server.link.ConnectionNumbers;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.request.RequestUsage;
 import io.barnabas.server.security.Authorizer;
@@ -29,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -40,10 +40,7 @@ public final class ServerEnd implements SimConnection.End {
     /** Handling a request takes no simulated time. The quotas on threads count this instead. */
     public static final long WORK_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
-    /** Only the order of the numbers matters, so runs may share them. */
-    private static final AtomicLong ACCEPTED = new AtomicLong();
-
-    private final long number = ACCEPTED.incrementAndGet();
+    private final long number = ConnectionNumbers.next();
     private final SimConnection connection;
     private final RequestHandlers handlers;
     private final ScheduledExecutorService loop;

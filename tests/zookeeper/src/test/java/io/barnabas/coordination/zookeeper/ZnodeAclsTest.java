@@ -14,6 +14,7 @@ import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.ControllerConfigs;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.FailureDetectionConfig;
+import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.broker.StoreClusterCoordination;
@@ -155,7 +156,8 @@ class ZnodeAclsTest {
                     new BrokerRegistration(0, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
                     new BrokerStart(1, List.of(), List.of())));
             cluster.startController(ControllerConfigs.of(0, "3.9-IV0"), new NoBrokers());
-            cluster.startFailureDetection(new FailureDetectionConfig(true, 3, 1_000, "PLAINTEXT"));
+            cluster.startFailureDetection(
+                    new FailureDetectionConfig(true, 3, 1_000, "PLAINTEXT"), new LinkListener() {});
             Await.until("a topic", () -> {
                 cluster.topicAdmin()
                         .createTopics(List.of(new NewTopic("orders", 1, (short) 1, Map.of(), Map.of())), false);

@@ -31,43 +31,33 @@ public final class ControllerOrderHandler<Q extends ApiMessage> implements Reque
     private final ApiKeys api;
     private final short maxVersion;
     private final LocalBroker localBroker;
-    private final ControllerConnection connection;
     private final ErrorResponse<Q> errorResponse;
 
     private ControllerOrderHandler(
-            ApiKeys api,
-            int maxVersion,
-            LocalBroker localBroker,
-            ControllerConnection connection,
-            ErrorResponse<Q> errorResponse) {
+            ApiKeys api, int maxVersion, LocalBroker localBroker, ErrorResponse<Q> errorResponse) {
         this.api = api;
         this.maxVersion = (short) maxVersion;
         this.localBroker = localBroker;
-        this.connection = connection;
         this.errorResponse = errorResponse;
     }
 
     /** Returns one handler for each of the three APIs. */
     public static List<RequestHandler<?>> all(LocalBroker localBroker) {
-        ControllerConnection connection = new ControllerConnection();
         return List.of(
                 new ControllerOrderHandler<LeaderAndIsrRequestData>(
                         ApiKeys.LEADER_AND_ISR,
                         7,
                         localBroker,
-                        connection,
                         (request, version, error, message) -> leaderAndIsr(request, version, error.code())),
                 new ControllerOrderHandler<StopReplicaRequestData>(
                         ApiKeys.STOP_REPLICA,
                         4,
                         localBroker,
-                        connection,
                         (request, version, error, message) -> stopReplica(request, error.code())),
                 new ControllerOrderHandler<UpdateMetadataRequestData>(
                         ApiKeys.UPDATE_METADATA,
                         8,
                         localBroker,
-                        connection,
                         (request, version, error, message) ->
                                 new UpdateMetadataResponseData().setErrorCode(error.code())));
     }
@@ -85,21 +75,10 @@ public final class ControllerOrderHandler<Q extends ApiMessage> implements Reque
     @Override
     public void handle(RequestContext context, Q request) {
         Permissions.requireCluster(context, AclOperation.CLUSTER_ACTION);
-        if (!connection.admit(
-                controllerEpochOf(request), context.connectionNumber(), () -> execute(context, request))) {
+        if (!localBroker.admit(request, context.connectionNumber(), () -> execute(context, request))) {
             // If the controller still uses this connection after all, it sends the request again.
             context.closeConnection("the controller has sent requests on a newer connection");
         }
-    }
-
-    private static int controllerEpochOf(ApiMessage request) {
-        if (request instanceof LeaderAndIsrRequestData leaderAndIsr) {
-            return leaderAndIsr.controllerEpoch();
-        }
-        if (request instanceof StopReplicaRequestData stopReplica) {
-            return stopReplica.controllerEpoch();
-        }
-        return ((UpdateMetadataRequestData) request).controllerEpoch();
     }
 
     private void execute(RequestContext context, Q request) {

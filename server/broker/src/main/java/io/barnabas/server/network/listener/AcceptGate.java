@@ -2,6 +2,7 @@ package io.barnabas.server.network.listener;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.barnabas.server.link.ConnectionNumbers;
 import io.barnabas.server.quota.ConnectionRateQuota;
 import io.barnabas.storage.space.FileDescriptors;
 import io.barnabas.storage.space.FileDescriptors.Use;
@@ -15,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,6 @@ public final class AcceptGate extends ChannelInboundHandlerAdapter {
     /** Set on a connection whose requests may outlive its socket. It counts against the limits until this future is done. */
     public static final AttributeKey<ChannelFuture> RELEASED = AttributeKey.valueOf(AcceptGate.class, "released");
 
-    private static final AtomicLong ACCEPTED = new AtomicLong();
     private static final Logger LOG = LoggerFactory.getLogger("kafka.network.DataPlaneAcceptor");
 
     /**
@@ -127,7 +126,7 @@ public final class AcceptGate extends ChannelInboundHandlerAdapter {
             return;
         }
         metrics.accepted().mark();
-        connection.attr(NUMBER).set(ACCEPTED.incrementAndGet());
+        connection.attr(NUMBER).set(ConnectionNumbers.next());
         connection.closeFuture().addListener(future -> {
             FileDescriptors.PROCESS.release();
             requireNonNullElse(connection.attr(RELEASED).get(), connection.closeFuture())

@@ -1,4 +1,4 @@
-package io.barnabas.server.handler.admin;
+package io.barnabas.server.controlplane;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 

@@ -1,4 +1,4 @@
-package io.barnabas.server.handler.admin;
+package io.barnabas.server.controlplane;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

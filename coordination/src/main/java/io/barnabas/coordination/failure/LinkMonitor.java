@@ -1,0 +1,312 @@
+package io.barnabas.coordination.failure;
+
+import io.barnabas.common.concurrent.Loop;
+import io.barnabas.coordination.BrokerProbe;
+import io.barnabas.coordination.CoordinationEnvironment;
+import io.barnabas.coordination.LinkFailure;
+import io.barnabas.coordination.LinkListener;
+import io.barnabas.coordination.store.MetadataStore;
+import io.barnabas.coordination.znode.FailureDetectionZNode.Kind;
+import io.barnabas.coordination.znode.FailureDetectionZNode.Mark;
+import io.barnabas.coordination.znode.LinkReport;
+import io.barnabas.metadata.BrokenLinks;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.EndPoint;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps an idle connection to each other broker during one registration, and proves which links are cut.
+ *
+ * <pre>
+ *   connected -- ends --&gt; down -- 7 s --&gt; silent -- the other broker confirms --&gt; confirmed -- 4 s --&gt; cut
+ *       ^------------------------ a new connection, in any state ------------------------------------------+
+ * </pre>
+ *
+ * <p>Time is counted in ticks, so a pause of this process proves nothing either. There are none while all links work. Only the loop's
+ * thread changes the state.
+ */
+final class LinkMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(LinkMonitor.class);
+    private static final long TICK_MS = 1_000;
+    /** A link may be down for this long without a report. */
+    private static final int SILENT_TICKS = 7;
+    /** The time for one attempt to connect, in which the kernel sends at least three SYNs. */
+    private static final int ATTEMPT_TICKS = 4;
+
+    private final int self;
+    private final CoordinationEnvironment environment;
+    private final Loop loop;
+    private final LinkReports reports;
+    private final StoreRelay relay;
+    private final LinkListener listener;
+    private final Map<Integer, Link> links = new ConcurrentSkipListMap<>();
+    private List<BrokerRegistration> live = List.of();
+    private Set<Mark> marks = Set.of();
+    private boolean wasBroken;
+    private boolean ticking;
+    private boolean leaving;
+
+    LinkMonitor(
+            BrokerRegistration own,
+            MetadataStore store,
+            CoordinationEnvironment environment,
+            Loop loop,
+            StoreRelay relay,
+            LinkListener listener) {
+        this.self = own.id();
+        this.environment = environment;
+        this.loop = loop;
+        this.relay = relay;
+        this.listener = listener;
+        this.reports = new LinkReports(store, loop, own, this::onReports);
+    }
+
+    /**
+     * Begins to watch the link to a broker.
+     *
+     * @param onEnd called on the loop when the connection ends or cannot be made
+     */
+    void add(BrokerRegistration broker, EndPoint endPoint, Runnable onEnd) {
+        Link link = new Link(broker, endPoint, onEnd);
+        links.put(broker.id(), link);
+        link.connect();
+        tickLater();
+    }
+
+    /** Closes the connection to a broker. From any thread. */
+    void remove(int brokerId) {
+        Link link = links.remove(brokerId);
+        if (link != null) {
+            link.held.close();
+            relay.setCut(brokerId, false);
+        }
+    }
+
+    /** Closes all connections. From any thread. */
+    void close() {
+        links.keySet().forEach(this::remove);
+    }
+
+    /** Stops confirming reports, because this broker closes its listeners. */
+    void leave() {
+        leaving = true;
+    }
+
+    /** The links of this broker that are silent or cut. From any thread. */
+    List<LinkFailure> failures() {
+        return links.values().stream()
+                .map(link -> link.failure)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    void onChange(Collection<BrokerRegistration> brokers, Set<Mark> newMarks) {
+        live = List.copyOf(brokers);
+        marks = newMarks;
+        reports.onMarks(marks);
+        onReports();
+    }
+
+    private void onReports() {
+        if (!reports.isEmpty() || wasBroken) {
+            BrokenLinks broken = brokenLinks();
+            wasBroken = !reports.isEmpty();
+            listener.onBrokenLinks(broken);
+            tickLater();
+        }
+    }
+
+    private BrokenLinks brokenLinks() {
+        if (reports.isEmpty() || !live.stream().allMatch(this::runsDetector)) {
+            return BrokenLinks.NONE;
+        }
+        Map<Integer, Set<Integer>> silent = new TreeMap<>();
+        Map<Integer, Set<Integer>> cut = new TreeMap<>();
+        for (BrokerRegistration broker : live) {
+            silent.put(broker.id(), reports.of(broker).silent().keySet());
+            cut.put(broker.id(), reports.of(broker).cut());
+        }
+        return new BrokenLinks(silent, cut);
+    }
+
+    private boolean runsDetector(BrokerRegistration broker) {
+        return marks.contains(Mark.own(Kind.DETECTOR, broker.id(), broker.epoch()));
+    }
+
+    private void tickLater() {
+        if (!ticking) {
+            ticking = true;
+            loop.schedule(this::tick, TICK_MS);
+        }
+    }
+
+    private void tick() {
+        assert loop.inLoop();
+        ticking = false;
+        LinkReport report = new LinkReport(new TreeMap<>(), new TreeSet<>(), new TreeMap<>());
+        for (Link link : links.values()) {
+            if (!link.connected) {
+                link.tick(report);
+                tickLater();
+            }
+            link.confirm(report);
+        }
+        if (!reports.publish(report) || !reports.isEmpty()) {
+            tickLater();
+        }
+    }
+
+    /** The link to one address of one registration. */
+    private final class Link {
+        private final BrokerRegistration broker;
+        private final EndPoint endPoint;
+        private final Runnable onEnd;
+        private volatile BrokerProbe.Held held = () -> {};
+        /** Null until the link is silent. */
+        private volatile @Nullable LinkFailure failure;
+        /** The current connection or attempt. Null between two attempts. */
+        private @Nullable Attempt attempt;
+
+        private boolean connected;
+        private int failedAttempts;
+        private String reason = "";
+        private int downTicks;
+        private int confirmedTicks;
+        /** The time in the other broker's report that this one has confirmed. */
+        private long confirmedSinceMs;
+
+        Link(BrokerRegistration broker, EndPoint endPoint, Runnable onEnd) {
+            this.broker = broker;
+            this.endPoint = endPoint;
+            this.onEnd = onEnd;
+        }
+
+        void connect() {
+            held.close();
+            attempt = new Attempt(failedAttempts);
+            held = environment.probe().hold(endPoint, attempt);
+        }
+
+        void tick(LinkReport report) {
+            if (attempt != null && ++attempt.ticks >= ATTEMPT_TICKS) {
+                onFailure("no answer");
+            }
+            if (++downTicks >= SILENT_TICKS) {
+                LinkFailure known = failure;
+                long sinceMs =
+                        known != null ? known.sinceMs() : environment.time().milliseconds() - downTicks * TICK_MS;
+                failure = new LinkFailure(broker.id(), endPoint.address(), sinceMs, reason);
+                if (runsDetector(broker)) {
+                    addTo(report, sinceMs);
+                }
+            }
+            if (attempt == null) {
+                connect();
+            }
+        }
+
+        private void addTo(LinkReport report, long sinceMs) {
+            report.silent().put(broker.id(), sinceMs);
+            if (!Objects.equals(reports.of(broker).confirmed().get(self), sinceMs)) {
+                confirmedTicks = 0;
+            } else if (++confirmedTicks == 1) {
+                // The kernel may have backed off while the other process was paused.
+                attempt = null;
+            }
+            relay.setCut(broker.id(), isCut());
+            if (isCut()) {
+                report.cut().add(broker.id());
+            }
+            if (confirmedTicks == ATTEMPT_TICKS) {
+                LOG.warn(
+                        "Broker {} cannot connect to broker {} at {}, which is running: {}. Requests from and to the controller go through ZooKeeper instead. Check firewalls, routes and DNS",
+                        self,
+                        broker.id(),
+                        endPoint.address(),
+                        reason);
+                listener.onCut(broker.id());
+            }
+        }
+
+        private boolean isCut() {
+            return confirmedTicks >= ATTEMPT_TICKS;
+        }
+
+        /** Confirms the other broker's report about the opposite direction. */
+        void confirm(LinkReport report) {
+            Long sinceMs = reports.of(broker).silent().get(self);
+            if (sinceMs != null && (sinceMs == confirmedSinceMs || !(leaving || listener.isFetching(broker.id())))) {
+                confirmedSinceMs = sinceMs;
+                report.confirmed().put(broker.id(), sinceMs);
+                relay.serve(self, loop);
+            }
+        }
+
+        private void onFailure(String why) {
+            failedAttempts += connected ? 0 : 1;
+            connected = false;
+            attempt = null;
+            reason = why;
+        }
+
+        private final class Attempt implements BrokerProbe.Holder {
+            private final int failedBefore;
+            private int ticks;
+
+            Attempt(int failedBefore) {
+                this.failedBefore = failedBefore;
+            }
+
+            @Override
+            public int failedAttempts() {
+                return failedBefore;
+            }
+
+            @Override
+            public void onConnected() {
+                ifCurrent(() -> {
+                    if (isCut()) {
+                        LOG.info(
+                                "Broker {} can connect to broker {} at {} again",
+                                self,
+                                broker.id(),
+                                endPoint.address());
+                    }
+                    relay.setCut(broker.id(), false);
+                    connected = true;
+                    failure = null;
+                    downTicks = 0;
+                    confirmedTicks = 0;
+                });
+            }
+
+            @Override
+            public void onEnd(String why, boolean timedOut) {
+                ifCurrent(() -> {
+                    onFailure(why);
+                    downTicks += timedOut ? BrokerProbe.KEEPALIVES : 0;
+                    tickLater();
+                    onEnd.run();
+                });
+            }
+
+            private void ifCurrent(Runnable work) {
+                loop.execute(() -> {
+                    if (attempt == this && links.get(broker.id()) == Link.this) {
+                        work.run();
+                    }
+                });
+            }
+        }
+    }
+}
