@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.curator.framework.api.CuratorEvent;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.framework.api.transaction.CuratorTransactionResult;
@@ -173,33 +174,37 @@ public final class ZooKeeperMetadataStore implements MetadataStore {
                 watch.onChange(event.getPath().substring(chroot.length()));
             }
         };
-        return learningVersion(changeTreeWatch(path, Delivery.ONCE, (curator, callback) -> curator.watchers()
+        ZooKeeperSession.Operation add = (curator, callback) -> curator.watchers()
                 .add()
                 .withMode(AddWatchMode.PERSISTENT_RECURSIVE)
                 .inBackground(callback)
                 .usingWatcher(watcher)
-                .forPath(absolute(path))));
+                .forPath(absolute(path));
+        return changeTreeWatch(() -> oldServer
+                ? CompletableFuture.failedFuture(failure(Code.UNIMPLEMENTED.intValue(), path))
+                : learningVersion(session.send(path, Delivery.ONCE, add, event -> checked(event, path))));
     }
 
     @Override
     public void unwatchTree(String path) {
         // The removal of one watcher leaves the watch on the server, and servers before 3.9 cannot select persistent
         // ones.
-        changeTreeWatch(path, Delivery.REPEATED, (curator, callback) -> curator.watchers()
-                        .removeAll()
-                        .ofType(Watcher.WatcherType.Any)
-                        .inBackground(callback)
-                        .forPath(absolute(path)))
+        ZooKeeperSession.Operation remove = (curator, callback) -> curator.watchers()
+                .removeAll()
+                .ofType(Watcher.WatcherType.Any)
+                .inBackground(callback)
+                .forPath(absolute(path));
+        // An unconfirmed watch ended with its connection. ZooKeeper 3.4 would disconnect at each attempt to remove it.
+        changeTreeWatch(() -> newServer && !oldServer
+                        ? session.send(path, Delivery.REPEATED, remove, event -> checked(event, path))
+                        : CompletableFuture.completedFuture(null))
                 .whenComplete((nothing, thrown) -> LOG.debug("Ended the watch of {}", path, thrown));
     }
 
-    private synchronized CompletableFuture<Void> changeTreeWatch(
-            String path, Delivery delivery, ZooKeeperSession.Operation change) {
+    private synchronized CompletableFuture<Void> changeTreeWatch(Supplier<CompletableFuture<?>> change) {
         CompletableFuture<Void> changed = treeWatches
-                .handle((nothing, thrown) -> oldServer)
-                .thenCompose(unsupported -> unsupported
-                        ? CompletableFuture.failedFuture(failure(Code.UNIMPLEMENTED.intValue(), path))
-                        : session.send(path, delivery, change, event -> checked(event, path)))
+                .exceptionally(thrown -> null)
+                .thenCompose(nothing -> change.get())
                 .thenApply(event -> null);
         treeWatches = changed;
         return changed;

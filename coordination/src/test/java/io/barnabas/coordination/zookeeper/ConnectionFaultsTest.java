@@ -90,6 +90,23 @@ class ConnectionFaultsTest {
     }
 
     @Test
+    void shouldLoseOnlyTwoConnectionsToAnOldServerWhoseRefusalsAreMissed() {
+        // Given: like ZooKeeper 3.4, the relay disconnects when the watch is added or removed
+        connectThroughRelay(LONG_SESSION_MS);
+
+        // When: a standby tries twice, and cleans up after each failure
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertEquals(Code.CONNECTION_LOSS, failure(store.watchTree(Relay.FATAL_PATH, path -> {})));
+            store.unwatchTree(Relay.FATAL_PATH);
+            Await.value(store.sync());
+        }
+
+        // Then
+        assertEquals(Code.UNSUPPORTED, failure(store.watchTree(Relay.FATAL_PATH, path -> {})));
+        assertEquals(List.of("suspended", "reconnected", "suspended", "reconnected"), events.seen());
+    }
+
+    @Test
     void shouldKeepEphemeralZnodesAndWatchesOutOfTheNextSession() throws IOException {
         // Given
         connectThroughRelay(SHORT_SESSION_MS);

@@ -5,11 +5,15 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** A TCP proxy in front of a server on this machine, which can lose replies and connections. */
 final class Relay implements AutoCloseable {
+    /** A request for this path closes its connection, and gets no reply. */
+    static final String FATAL_PATH = "/disconnect";
+
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private volatile boolean losingReplies;
@@ -40,6 +44,9 @@ final class Relay implements AutoCloseable {
                 InputStream input = from.getInputStream()) {
             byte[] bytes = new byte[8192];
             for (int count; (count = input.read(bytes)) >= 0; ) {
+                if (new String(bytes, 0, count, StandardCharsets.US_ASCII).contains(FATAL_PATH)) {
+                    return;
+                }
                 if (!replies || !losingReplies) {
                     to.getOutputStream().write(bytes, 0, count);
                 }
