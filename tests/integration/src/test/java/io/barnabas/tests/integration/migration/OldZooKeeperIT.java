@@ -102,7 +102,10 @@ class OldZooKeeperIT {
                         .lines()
                         .filter(line -> line.contains("Connection to ZooKeeper lost"))
                         .count();
-                assertTrue(lost <= 2, other::transcript);
+                assertTrue(
+                        lost <= 2,
+                        () -> "broker " + other.id() + " lost its connection to ZooKeeper " + lost
+                                + " times, but at most 2 are allowed\n" + other.transcript());
             }
             cluster.assertNoErrorsOfOurs();
         }
