@@ -30,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,8 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
     private static final int FIRST_BYTES = 256;
     private static final int CHUNK_BYTES = 64 << 10;
     private static final Runnable NOTHING = () -> {};
+    private static final Set<ApiKeys> SETUP_APIS =
+            Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
 
     private final NettyBrokerLink link;
     private final Channel channel;
@@ -63,6 +66,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
     private int guessBytes = FIRST_BYTES;
     private boolean inRead;
     private boolean unflushed;
+    private boolean served;
     private boolean ended;
 
     LinkConnection(NettyBrokerLink link, Channel channel) {
@@ -71,6 +75,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         this.accumulator =
                 new FrameAccumulator(MAX_RESPONSE_BYTES, channel.alloc(), FrameMemory.UNLIMITED, FrameGuard.NONE);
         this.receiveAllocator = new FrameReceiveAllocator(accumulator);
+        DeadConnections.detectWhileIdle(channel.config());
     }
 
     /** Reads from the socket into the frames' buffers. Only without TLS, where the bytes are the same. */
@@ -257,6 +262,11 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
             if (!keep) {
                 frame.release();
             }
+        }
+        if (!served && !SETUP_APIS.contains(request.api()) && channel.isOpen()) {
+            // No earlier, so that the retry of a large request has its full time-out at a broker that reads late.
+            served = true;
+            DeadConnections.detectWhileSending(channel.config());
         }
         inFlight.poll();
         link.onResponded();

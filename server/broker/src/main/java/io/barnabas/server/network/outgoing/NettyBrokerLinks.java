@@ -172,8 +172,7 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
                 .channel(transport.clientChannel())
                 .option(ChannelOption.ALLOCATOR, allocator)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectTimeoutMs)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.SO_KEEPALIVE, true);
+                .option(ChannelOption.TCP_NODELAY, true);
     }
 
     HostLookup hosts() {

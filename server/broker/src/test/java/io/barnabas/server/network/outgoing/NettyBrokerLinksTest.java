@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
@@ -40,6 +41,9 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -57,6 +61,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -158,6 +163,48 @@ class NettyBrokerLinksTest {
 
         // Then
         assertNull(link.bootstrap().config().options().get(ChannelOption.SO_RCVBUF));
+    }
+
+    @Test
+    void shouldSendKeepalivesWithTheSelectorOfTheJdk() {
+        // Given
+        Channel channel = new NioSocketChannel();
+
+        // When
+        new LinkConnection((NettyBrokerLink) to(1), channel).readDirectly();
+
+        // Then
+        assertEquals(2, channel.config().getOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE)));
+        assertTrue(channel.config().getOption(ChannelOption.SO_KEEPALIVE));
+        channel.unsafe().closeForcibly();
+    }
+
+    @Test
+    void shouldLimitTheWaitForAcknowledgementsOnlyAfterTheFirstResponse() throws Exception {
+        assumeTrue(Epoll.isAvailable());
+        try (ScriptedPeer peer = new ScriptedPeer(NettyBrokerLinksTest::shutDown)) {
+            // Given
+            NettyBrokerLink link = (NettyBrokerLink) to(peer.port());
+            Channel channel = link.bootstrap()
+                    .handler(new ChannelInboundHandlerAdapter())
+                    .connect("127.0.0.1", peer.port())
+                    .sync()
+                    .channel();
+            LinkConnection connection = new LinkConnection(link, channel);
+            channel.pipeline().addLast(connection);
+            assertEquals(0, channel.config().getOption(EpollChannelOption.TCP_USER_TIMEOUT));
+            Outcomes outcomes = new Outcomes();
+
+            // When
+            link.loop()
+                    .execute(() -> connection.sendNow(
+                            new PendingRequest(new ControlledShutdownRequestData(), V3, 0, outcomes)));
+            assertNotNull(outcomes.next().response());
+
+            // Then
+            assertEquals(8_000, channel.config().getOption(EpollChannelOption.TCP_USER_TIMEOUT));
+            assertEquals(6, channel.config().getOption(EpollChannelOption.TCP_KEEPCNT));
+        }
     }
 
     private static int receiveBufferBytesOfNewSocket(BrokerLink link) {
