@@ -1,0 +1,106 @@
+package io.barnabas.server.controlplane;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.barnabas.common.message.LeaderAndIsrResponseData;
+import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.coordination.BrokerRelay;
+import io.barnabas.server.link.BrokerLink;
+import io.barnabas.server.link.ConnectionNumbers;
+import io.barnabas.server.link.LinkException;
+import io.barnabas.server.link.ResponseHandler;
+import io.barnabas.server.replica.ReplicaFixture;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A controller's link to broker 0, with a relay that the test plays. */
+class RelayedLinksTest implements BrokerRelay, ResponseHandler {
+    private final FakeLinks direct = new FakeLinks();
+    private final ReplicaFixture broker = new ReplicaFixture();
+    private final LocalBroker localBroker = new LocalBroker(broker.manager, Runnable::run);
+    private final RelayedLinks links = new RelayedLinks(direct, this);
+    private final BrokerLink link = links.open(0, null, "1");
+    private final ApiMessage role = ReplicaFixture.leaderAndIsr(1, 0, 4, List.of(0), 0);
+    private final CompletableFuture<byte[]> call = new CompletableFuture<>();
+    private final List<Object> outcomes = new ArrayList<>();
+    private Supplier<Handler> acceptor;
+    private byte[] relayed;
+    private boolean cut = true;
+
+    @BeforeEach
+    void sendRole() {
+        links.serve(localBroker, null);
+        link.send(role, (short) 7, 30_000, this);
+    }
+
+    @Test
+    void shouldUseTheRelayOnlyWhileItIsNeeded() {
+        call.complete(acceptor.get().handle(relayed).join());
+        direct.loop.run();
+        cut = false;
+        link.send(role, (short) 7, 30_000, this);
+
+        assertEquals(4, broker.manager.partition("orders", 0).state().leaderEpoch());
+        assertEquals(List.of(LeaderAndIsrResponseData.class), outcomes);
+        assertEquals(1, direct.last().sent.size());
+    }
+
+    @Test
+    void shouldDropLateRequestsOnEitherWay() {
+        long beforeCut = ConnectionNumbers.next();
+        acceptor.get().handle(relayed).join();
+        assertFalse(localBroker.admit(role, beforeCut, () -> {}));
+
+        Handler beforeRepair = acceptor.get();
+        assertTrue(localBroker.admit(role, ConnectionNumbers.next(), () -> {}));
+        assertThrows(LinkException.class, () -> beforeRepair.handle(relayed));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TIMED_OUT", "CLOSED"})
+    void shouldEndTheCallWithItsRequest(LinkException.Cause cause) {
+        if (cause == LinkException.Cause.CLOSED) {
+            link.close();
+        }
+
+        direct.loop.advance(30_000);
+
+        assertTrue(call.isDone());
+        assertEquals(List.of(cause), outcomes);
+    }
+
+    @Override
+    public boolean isNeeded(int brokerId) {
+        return cut;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> call(int brokerId, Supplier<byte[]> request) {
+        relayed = request.get();
+        return call;
+    }
+
+    @Override
+    public void setAcceptor(Supplier<Handler> newAcceptor) {
+        acceptor = newAcceptor;
+    }
+
+    @Override
+    public void onResponse(ApiMessage response, Runnable release) {
+        outcomes.add(response.getClass());
+    }
+
+    @Override
+    public void onFailure(LinkException failure) {
+        outcomes.add(failure.why());
+    }
+}
