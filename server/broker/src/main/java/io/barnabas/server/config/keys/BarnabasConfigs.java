@@ -29,7 +29,7 @@ public final class BarnabasConfigs {
             "barnabas.failure.detection.enable",
             true,
             MEDIUM,
-            "Notice brokers whose addresses refuse connections before their ZooKeeper sessions end.");
+            "Notice brokers whose addresses refuse connections before their ZooKeeper sessions end, and work around broken links between brokers.");
     public static final ConfigKey<Integer> FAILURE_DETECTION_PROBES = int32(
                     "barnabas.failure.detection.probes",
                     3,
