@@ -2,6 +2,7 @@ package io.barnabas.console.overview;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
@@ -103,6 +104,17 @@ final class PartitionProblems {
 
     private void addUnserved(LeaderProbe.Failure failure) {
         int count = failure.partitions().size();
+        if (failure.error() == Errors.REQUEST_TIMED_OUT) {
+            // Clients may still reach a leader that this broker does not.
+            problems.add(new Problem(
+                    true,
+                    "Broker " + failure.leader() + " does not answer this broker",
+                    "It leads " + names(failure.partitions(), count) + ". If it hangs, stop it, so that other replicas"
+                            + " take over. If only the link between the two is broken, let it run. This page lacks its"
+                            + " problems, and may be outdated. This command asks all brokers directly:",
+                    commands.of("kafka-doctor", "--zookeeper HOST:PORT")));
+            return;
+        }
         problems.add(new Problem(
                 true,
                 "Broker " + failure.leader() + " does not serve " + partitions(count) + " that it leads",

@@ -90,6 +90,14 @@ class PartitionProblemsTest {
     }
 
     @Test
+    void shouldNotClaimThatClientsFailAtALeaderThatThisBrokerCannotReach() {
+        FakeMetadata metadata = new FakeMetadata(1, 1).with("orders", 0, 1, List.of(1), List.of(1));
+        unserved.add(new Failure(1, Errors.REQUEST_TIMED_OUT, List.of(new TopicPartition("orders", 0))));
+
+        assertEquals(List.of("Broker 1 does not answer this broker"), titles(find(metadata, 1)));
+    }
+
+    @Test
     void shouldMentionAnInternalTopicWithOneReplicaOnlyInALargerCluster() {
         FakeMetadata alone = new FakeMetadata(1, 1).with("__consumer_offsets", 0, 1, List.of(1), List.of(1));
         FakeMetadata grown = new FakeMetadata(1, 1, 2).with("__consumer_offsets", 0, 1, List.of(1), List.of(1));
