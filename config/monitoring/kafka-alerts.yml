@@ -192,6 +192,16 @@ groups:
             ZooKeeper's data was restored or rebuilt, and the disks fill up until you confirm the topics' settings
             (docs/backup.md). For the steps: bin/kafka-doctor.sh --bootstrap-server HOST:9092
 
+      - alert: KafkaBrokerLinkBroken
+        expr: kafka_server_brokerlinks_broken > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot connect to broker {{ $labels.toBroker }}"
+          description: >-
+            Replication between them can stop. Check firewalls, routes, DNS, certificates and the brokers' credentials
+            (docs/troubleshooting.md). For the address and the reason: bin/kafka-doctor.sh --bootstrap-server HOST:9092
+
       - alert: KafkaRetentionWaitsForClock
         expr: kafka_log_logmanager_retentionwaitsforclock > 0
         for: 10m

@@ -32,6 +32,7 @@ tests:
       - {series: 'kafka_log_logmanager_straylogcount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_logmanager_unconfirmedlogcount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_logmanager_retentionwaitsforclock{job="kafka",instance="b2"}', values: 1+0x60}
+      - {series: 'kafka_server_brokerlinks_broken{job="kafka",instance="b2",toBroker="3"}', values: 1+0x60}
       - {series: 'kafka_log_logcleanermanager_held_bytes{job="kafka",instance="b2",awaitedBroker="3"}', values: 5000+0x60}
       - {series: 'kafka_server_auditlog_lostlines_total{job="kafka",instance="b2",file="changes.log"}', values: 0+1x60}
       - {series: 'kafka_server_auditlog_lostlines_total{job="kafka",instance="b2",file="refusals.log"}', values: 0+1x60}
@@ -73,6 +74,7 @@ tests:
           - {labels: '{alertname="KafkaStrayLogs"}', value: 1}
           - {labels: '{alertname="KafkaUnconfirmedSettings"}', value: 1}
           - {labels: '{alertname="KafkaRetentionWaitsForClock"}', value: 1}
+          - {labels: '{alertname="KafkaBrokerLinkBroken"}', value: 1}
           - {labels: '{alertname="KafkaTombstonesHeld"}', value: 1}
           - {labels: '{alertname="KafkaAuditLinesLost"}', value: 1}
           - {labels: '{alertname="KafkaDiskFull"}', value: 1}
@@ -118,6 +120,7 @@ tests:
       - {series: 'kafka_log_logmanager_straylogcount{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_log_logmanager_unconfirmedlogcount{job="kafka",instance="b2"}', values: 0+0x60}
       - {series: 'kafka_log_logmanager_retentionwaitsforclock{job="kafka",instance="b2"}', values: 0+0x60}
+      - {series: 'kafka_server_brokerlinks_broken{job="kafka",instance="b2",toBroker="3"}', values: 1+0x10 stale}
       - {series: 'kafka_log_logcleanermanager_held_bytes{job="kafka",instance="b2",awaitedBroker="3"}', values: 5000+0x10 0+0x49}
       - {series: 'kafka_log_directory_refuses_writes{job="kafka",instance="b2",logDirectory="/d"}', values: 0+0x60}
       - {series: 'kafka_log_directory_free_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 900-1x60}

@@ -18,6 +18,12 @@ import java.util.stream.Collectors;
  * @param byBroker not empty
  */
 public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> byBroker) {
+    /** The kind for brokers that cannot connect to others. Its examples name both ends. */
+    public static final String BROKEN_LINKS = "Broken links";
+
+    /** The kind for leaders whose followers do not get their records. */
+    public static final String STALLED_LEADERS = "Leaders that cannot commit";
+
     private static final int MAX_EXAMPLES = 5;
 
     /** Merges the responses, which are by broker id, into one problem for each kind. */
@@ -55,7 +61,10 @@ public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> 
         List<String> lines = new ArrayList<>();
         examples.entrySet().stream()
                 .limit(MAX_EXAMPLES)
-                .forEach(example -> lines.add("On " + brokers(example.getValue()) + ": " + example.getKey()));
+                .forEach(example -> lines.add(
+                        kind.equals(BROKEN_LINKS)
+                                ? example.getKey()
+                                : "On " + brokers(example.getValue()) + ": " + example.getKey()));
         lines.add(first().advice());
         return lines;
     }
@@ -75,7 +84,8 @@ public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> 
         return byBroker.values().iterator().next();
     }
 
-    private static String brokers(Collection<Integer> ids) {
+    /** Names brokers in a sentence. */
+    public static String brokers(Collection<Integer> ids) {
         return (ids.size() == 1 ? "broker " : "brokers ")
                 + ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }

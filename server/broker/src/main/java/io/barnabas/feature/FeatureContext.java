@@ -4,14 +4,17 @@ import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ClusterCoordination;
+import io.barnabas.coordination.LinkFailure;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.problems.UnreachablePeers;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.threads.BrokerExecutors;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -42,6 +45,14 @@ public record FeatureContext(
     /** Creates a client for requests to other brokers. The caller closes it. */
     public BrokerClient brokerClient(String clientId) {
         return new BrokerClient(links, endPoints, clientId, BrokerClient.DEFAULT_TIMEOUT_MS);
+    }
+
+    /** The brokers to which this one cannot connect. */
+    public List<LinkFailure> brokenLinks() {
+        return UnreachablePeers.merge(
+                links.failures(),
+                coordination.silentLinks(),
+                metadataCache.image().brokers().keySet());
     }
 
     /** The threads of a coordinator that loads its partitions on {@code loader}. */

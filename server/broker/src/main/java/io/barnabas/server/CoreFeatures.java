@@ -14,6 +14,7 @@ import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.problems.BrokerProblems;
+import io.barnabas.server.problems.UnreachablePeers;
 import io.barnabas.server.replica.IsrView;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.StrayLogs;
@@ -113,6 +114,7 @@ public final class CoreFeatures {
                     replicas,
                     logManager,
                     holds::all,
+                    new UnreachablePeers(context.brokerId(), context::brokenLinks, context.metrics()),
                     context.metadataCache(),
                     context.coordination()::connectionProblem,
                     context.time(),
@@ -133,6 +135,7 @@ public final class CoreFeatures {
         @Override
         public void start(ApiServices services) {
             strays.start(context.executors().logMover());
+            problems.start(context.executors().scheduler());
         }
 
         @Override

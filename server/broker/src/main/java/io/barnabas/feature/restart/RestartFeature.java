@@ -44,7 +44,7 @@ public final class RestartFeature implements Feature {
         } else if (dirs.stream().anyMatch(dir -> dir.space().isFull())) {
             return Optional.of("has a full disk");
         }
-        return Optional.empty();
+        return context.brokenLinks().stream().findFirst().map(link -> "cannot connect to broker " + link.brokerId());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.barnabas.server.link;
 
+import io.barnabas.coordination.LinkFailure;
 import io.barnabas.metadata.EndPoint;
+import java.util.List;
 
 /** Opens links to brokers. */
 @FunctionalInterface
@@ -17,5 +19,10 @@ public interface BrokerLinks {
     /** As {@link #open}, for a link whose loop appends to logs. A disk that hangs can block that loop, but not those of other links. */
     default BrokerLink openForFetcher(int brokerId, EndPoint endPoint, String clientId) {
         return open(brokerId, endPoint, clientId);
+    }
+
+    /** The other brokers to which all attempts to connect have failed for some seconds, once for each listener. */
+    default List<LinkFailure> failures() {
+        return List.of();
     }
 }

@@ -13,6 +13,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.ReportedProblem;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Offline;
@@ -33,6 +34,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -58,10 +61,13 @@ public final class BrokerProblems {
     public static final String KEY_CHECK = "Failed check of the master key";
 
     private static final int MAX_EXAMPLES = 5;
+    private static final long SAMPLE_INTERVAL_S = 5;
 
     private final ReplicaManager replicas;
     private final LogManager logs;
     private final Supplier<List<Hold>> holds;
+    private final UnreachablePeers links;
+    private final StalledLeaders stalled;
     private final MetadataCache metadata;
     private final Supplier<Optional<String>> zooKeeper;
     private final Time time;
@@ -80,6 +86,7 @@ public final class BrokerProblems {
             ReplicaManager replicas,
             LogManager logs,
             Supplier<List<Hold>> holds,
+            UnreachablePeers links,
             MetadataCache metadata,
             Supplier<Optional<String>> zooKeeper,
             Time time,
@@ -89,6 +96,8 @@ public final class BrokerProblems {
         this.replicas = replicas;
         this.logs = logs;
         this.holds = holds;
+        this.links = links;
+        this.stalled = new StalledLeaders(replicas, time);
         this.metadata = metadata;
         this.zooKeeper = zooKeeper;
         this.time = time;
@@ -105,14 +114,25 @@ public final class BrokerProblems {
                 .count());
     }
 
+    /** Starts to watch the links and the high watermarks. */
+    public void start(ScheduledExecutorService scheduler) {
+        scheduler.scheduleWithFixedDelay(this::sample, SAMPLE_INTERVAL_S, SAMPLE_INTERVAL_S, TimeUnit.SECONDS);
+    }
+
+    void sample() {
+        links.updateGauges();
+        stalled.sample();
+    }
+
     /** The problems now, the causes of others first. */
     public DescribeProblemsResponseData describe() {
         return new DescribeProblemsResponseData()
                 .setProblems(Stream.of(
-                                List.of(noZooKeeper(), wrongClock()),
+                                List.of(noZooKeeper(), links.describe(), wrongClock()),
                                 List.of(failedDirectories(), hangingDirectories(), fullDirectories()),
                                 List.of(remainingLogs(), gaps(), failedLoads(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
+                                List.of(stalledLeaders()),
                                 List.of(stuckFollowers(), HeldTombstones.describe(holds.get(), metadata.image())),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
                                 List.of(oldZooKeeper(), unconfirmedSettings(), fullHeap(), unprotectedTransactions()))
@@ -348,6 +368,16 @@ public final class BrokerProblems {
         replicas.stuckFollowers()
                 .forEach((tp, error) -> add(problem, tp.topic(), tp + " keeps failing with " + error.name()));
         return problem;
+    }
+
+    private DescribedProblem stalledLeaders() {
+        DescribedProblem problem = problem(
+                ReportedProblem.STALLED_LEADERS,
+                "Writes with acks=all fail, and consumers get no new records. Check that the followers reach the leader,"
+                        + " and that the leader reaches the controller. Stopping the leader can lose records that were"
+                        + " written with acks=0 or 1. See \"When links between brokers break\" in docs/failover.md.");
+        stalled.find().forEach((tp, clause) -> add(problem, tp.topic(), tp + " " + clause));
+        return problem.setOutage(true);
     }
 
     private DescribedProblem blockedDeletions() {

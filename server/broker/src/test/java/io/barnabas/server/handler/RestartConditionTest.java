@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.barnabas.common.message.DescribeRestartsRequestData;
 import io.barnabas.common.message.DescribeRestartsResponseData;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.coordination.LinkFailure;
 import io.barnabas.storage.log.LogDir;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,6 +32,10 @@ class RestartConditionTest {
         try (TestBroker broker = new TestBroker(logDir, Map.of())) {
             LogDir dir = broker.logManager.logDirs().iterator().next();
             assertNull(problemOf(broker));
+
+            int id = broker.metadataCache.image().brokers().keySet().iterator().next();
+            broker.silentLinks = List.of(new LinkFailure(id, "host:9092", 0, "no answer"));
+            assertEquals("cannot connect to broker " + id, problemOf(broker));
 
             List<Runnable> probes = new ArrayList<>();
             while (probes.isEmpty() || !dir.watch().state().isStalled()) {

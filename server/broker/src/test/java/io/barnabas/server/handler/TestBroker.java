@@ -10,6 +10,7 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
+import io.barnabas.coordination.LinkFailure;
 import io.barnabas.coordination.broker.StoreErasureStore;
 import io.barnabas.coordination.broker.StoreRestartStore;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
@@ -109,6 +110,8 @@ public final class TestBroker implements AutoCloseable {
 
     /** If set, transaction markers reach this broker through these links. */
     volatile BrokerLinks linksInUse;
+
+    volatile List<LinkFailure> silentLinks = List.of();
 
     volatile Controller controller = FakeController.ACTIVE;
 
@@ -283,6 +286,7 @@ public final class TestBroker implements AutoCloseable {
                 (BalancerStore) term -> CompletableFuture.completedFuture(new BalancerStore.Election(99, null));
             case "addSessionListener", "encryptionRules" -> null;
             case "connectionProblem" -> Optional.empty();
+            case "silentLinks" -> silentLinks;
             case "isRestored" -> false;
             case "erasureStore" -> new StoreErasureStore(erasureServer.connect());
             case "restartStore" -> new StoreRestartStore(restartStore(), cluster);

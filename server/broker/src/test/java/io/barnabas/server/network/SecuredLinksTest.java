@@ -194,6 +194,7 @@ class SecuredLinksTest {
             // Then
             String error = "ERROR Could not connect to broker 2 at 127.0.0.1:" + peer.getLocalPort();
             assertEquals(byPeer, log.toString().contains(error), log::toString);
+            assertEquals(byPeer, log.toString().contains("failed: the other side closed"), log::toString);
         } finally {
             logger.removeAppender(appender);
         }

@@ -1,6 +1,7 @@
 package io.barnabas.server.problems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualLoop;
@@ -15,7 +16,9 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicS
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordination.LinkFailure;
 import io.barnabas.coordinator.common.ShardMemory;
+import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.TopicHold;
 import io.barnabas.partition.Batches;
 import io.barnabas.server.replica.ReplicaFixture;
@@ -30,6 +33,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +48,7 @@ class BrokerProblemsTest {
     private UnifiedLog log;
     private BrokerProblems problems;
     private List<Hold> holds = List.of();
+    private List<LinkFailure> brokenLinks = List.of();
     private boolean isRestored;
     private String transactionsObstacle;
 
@@ -59,6 +64,7 @@ class BrokerProblemsTest {
                 broker.manager,
                 logs,
                 () -> holds,
+                new UnreachablePeers(2, () -> brokenLinks, broker.metrics),
                 broker.metadataCache,
                 Optional::empty,
                 time,
@@ -268,6 +274,81 @@ class BrokerProblemsTest {
 
         broker.nowMs++;
         assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldNameEachBrokenLinkOnceUntilItIsRepaired() {
+        // Given
+        MetricName gauge =
+                MetricName.of("kafka.server", "BrokerLinks", "Broken").with("toBroker", "3");
+        brokenLinks = UnreachablePeers.merge(
+                List.of(new LinkFailure(3, "host3:9092", 180_000, "later"), new LinkFailure(4, "gone:1", 0, "")),
+                List.of(new LinkFailure(3, "host3:9092", 120_000, "no route")),
+                Set.of(2, 3));
+
+        // When
+        problems.sample();
+
+        // Then
+        assertEquals(
+                List.of("Broker 2 cannot connect to broker 3 at host3:9092, since 00:02 UTC on 1970-01-01: no route."),
+                examples());
+        assertEquals(1, ((Gauge) broker.metrics.get(gauge)).value());
+
+        // When
+        brokenLinks = List.of();
+        problems.sample();
+
+        // Then
+        assertEquals(List.of(), titles());
+        assertNull(broker.metrics.get(gauge));
+    }
+
+    @Test
+    void shouldReportAHighWatermarkOnlyWhileItStandsStillBelowTheLogEnd() {
+        // Given a partition with two uncommitted records, and an idle one
+        broker.lead(List.of(0, 1), 0, 1);
+        broker.produce(1, 0);
+        broker.produce(1, 0);
+        problems.sample();
+        time.pass(29, TimeUnit.SECONDS);
+        problems.sample();
+        assertEquals(List.of(), titles());
+
+        // When
+        time.pass(1, TimeUnit.SECONDS);
+
+        // Then
+        assertEquals(List.of("orders-0 has had its high watermark at 0, below its log end, for 30 s."), examples());
+        assertTrue(problems.describe().problems().get(0).outage());
+
+        // When the follower advances, but stays behind
+        broker.fetch(ReplicaFixture.follower(1), 1, 0);
+
+        // Then
+        assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldSayAtOnceWhyACutOffLeaderKeepsItsPartition() {
+        // Given
+        broker.lead(List.of(0, 1, 2), 0);
+        broker.log(0).minInSyncReplicas(2);
+        broker.produce(1, 0);
+
+        // When
+        Map<Integer, Set<Integer>> cut = Map.of(0, Set.of(), 1, Set.of(0), 2, Set.of(0));
+        broker.manager.followerLinks().update(new BrokenLinks(cut, cut));
+
+        // Then
+        String text = examples().get(0);
+        assertTrue(text.startsWith("orders-0 keeps its cut-off leader, because only this broker has records"), text);
+    }
+
+    private List<String> examples() {
+        return problems.describe().problems().get(0).examples().stream()
+                .map(each -> each.text())
+                .toList();
     }
 
     private List<String> titles() {

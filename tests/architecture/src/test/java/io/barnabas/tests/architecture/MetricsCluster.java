@@ -17,6 +17,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.NamedGauge;
 import io.barnabas.console.metrics.MetricsPage;
+import io.barnabas.coordination.LinkFailure;
 import io.barnabas.coordination.zookeeper.EmbeddedZooKeeper;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.Broker;
@@ -25,6 +26,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.network.metrics.NetworkMetrics;
 import io.barnabas.server.plugin.PluginHost;
+import io.barnabas.server.problems.UnreachablePeers;
 import io.barnabas.server.quota.ClientAccounts;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.quota.QuotaKey;
@@ -216,12 +218,13 @@ final class MetricsCluster implements AutoCloseable {
         }
     }
 
-    /** Registers the metrics that would need a plugin, an encrypted topic, a rolled segment, a hold, or each kind of failed request. */
+    /** Registers the metrics that would need a plugin, an encrypted topic, a rolled segment, a hold, a broken link, or each kind of failed request. */
     private void addMetricsOfUse() throws ReflectiveOperationException {
         ((PluginHost) get(broker, "plugins")).plugin("com.example.Plugin");
         call(create("io.barnabas.feature.tier.store.TierMetrics", metrics), "onCopy", TOPIC);
         call(create("io.barnabas.feature.encryption.TopicGauges", metrics), "show", Map.of(TOPIC, true));
         call(((Broker) get(broker, "broker")).tombstoneHolds(), "addGauge", 3);
+        call(new UnreachablePeers(1, () -> List.of(new LinkFailure(3, "host:9092", 0, "")), metrics), "updateGauges");
         String replica = "io.barnabas.server.replica.traffic.";
         Object traffic = create(replica + "TopicTraffic", TOPIC, create(replica + "BrokerTraffic", metrics));
         for (Object metric : Class.forName(replica + "TrafficMetric").getEnumConstants()) {

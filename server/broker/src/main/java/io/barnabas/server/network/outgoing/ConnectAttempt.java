@@ -1,6 +1,7 @@
 package io.barnabas.server.network.outgoing;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.metadata.EndPoint;
@@ -12,7 +13,9 @@ import io.netty.handler.ssl.SslHandler;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.ClosedChannelException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
@@ -37,6 +40,7 @@ final class ConnectAttempt {
     private List<InetAddress> addresses = List.of();
     private int next;
     private boolean refusedByAll = true;
+    private boolean timedOut;
     private @Nullable LinkConnection current;
 
     ConnectAttempt(NettyBrokerLinks links, NettyBrokerLink link, EndPoint endPoint) {
@@ -54,7 +58,8 @@ final class ConnectAttempt {
                 .whenCompleteAsync(
                         (found, failure) -> {
                             if (failure != null) {
-                                link.onNotConnected(this, false, "its host is not known: " + failure.getMessage());
+                                link.onNotConnected(
+                                        this, false, "its host is not known: " + describe(Futures.cause(failure)));
                             } else {
                                 addresses = found;
                                 tryNext("no address");
@@ -69,6 +74,17 @@ final class ConnectAttempt {
         if (current != null) {
             current.end();
         }
+    }
+
+    /** Whether the last address has not answered. */
+    boolean hasTimedOut() {
+        return timedOut;
+    }
+
+    private static String describe(Throwable failure) {
+        return failure instanceof ClosedChannelException
+                ? "the other side closed the connection"
+                : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 
     private void tryNext(String lastFailure) {
@@ -112,8 +128,9 @@ final class ConnectAttempt {
     private void onTried(ChannelFuture tried) {
         if (!tried.isSuccess()) {
             Throwable cause = tried.cause();
-            refusedByAll &= cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException);
-            tryNext(String.valueOf(cause.getMessage()));
+            timedOut = cause instanceof ConnectTimeoutException;
+            refusedByAll &= cause instanceof ConnectException && !timedOut;
+            tryNext(timedOut ? "no connection in time" : describe(cause));
             return;
         }
         LinkConnection connection = tried.channel().pipeline().get(LinkConnection.class);
@@ -124,6 +141,7 @@ final class ConnectAttempt {
             return;
         }
         refusedByAll = false;
+        timedOut = false;
         SslHandler tls = tried.channel().pipeline().get(SslHandler.class);
         if (tls == null) {
             logIn(connection);
@@ -132,9 +150,7 @@ final class ConnectAttempt {
                 if (handshake.isSuccess()) {
                     logIn(connection);
                 } else {
-                    refused(
-                            connection,
-                            "TLS handshake failed: " + handshake.cause().getMessage());
+                    refused(connection, "TLS handshake failed: " + describe(handshake.cause()));
                 }
             });
         }

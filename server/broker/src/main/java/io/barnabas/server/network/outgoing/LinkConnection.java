@@ -269,6 +269,7 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
             DeadConnections.detectWhileSending(channel.config());
         }
         inFlight.poll();
+        link.onResponseFrom(this);
         link.onResponded();
         request.respond(response, keep ? releaseOnce(frame) : NOTHING);
     }

@@ -48,6 +48,8 @@ final class NettyBrokerLink implements BrokerLink {
     private volatile EndPoint endPoint;
     private final String clientId;
     private volatile int receiveBufferBytes;
+    /** Whether the present connection has had a response. With TLS 1.3, a refusal of the certificate follows the handshake. */
+    private volatile boolean accepted;
 
     private final Queue<PendingRequest> outbox = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -171,12 +173,20 @@ final class NettyBrokerLink implements BrokerLink {
         made.maybeFlush();
     }
 
+    void onResponseFrom(LinkConnection source) {
+        if (!accepted && source == connection) {
+            accepted = true;
+            links.onConnected(brokerId, endPoint);
+        }
+    }
+
     /** Fails the waiting requests after a failed attempt to connect. */
     void onNotConnected(ConnectAttempt ended, boolean refused, String reason) {
         assert inLoop();
         if (ended == attempt) {
             attempt = null;
             notReached = true;
+            links.onNotConnected(brokerId, endPoint, ended.hasTimedOut(), reason);
             if (refused) {
                 links.onSuspect(brokerId);
             }
@@ -194,6 +204,9 @@ final class NettyBrokerLink implements BrokerLink {
                 request.fail(failure(why, reason));
             });
             return;
+        }
+        if (!accepted) {
+            links.onNotConnected(brokerId, endPoint, true, reason);
         }
         failAll(why, reason);
         if (why == Cause.DISCONNECTED && !closed) {
@@ -250,7 +263,9 @@ final class NettyBrokerLink implements BrokerLink {
             failAll(Cause.TIMED_OUT, "no answer in time");
         } else {
             endAttempt();
-            failAll(Cause.UNREACHABLE, "no connection in time");
+            String reason = "no connection in time";
+            links.onNotConnected(brokerId, endPoint, true, reason);
+            failAll(Cause.UNREACHABLE, reason);
         }
     }
 
@@ -266,6 +281,7 @@ final class NettyBrokerLink implements BrokerLink {
         if (connection != null) {
             failed.addAll(connection.end());
             connection = null;
+            accepted = false;
         }
         failed.addAll(unsent);
         unsent.clear();
@@ -304,6 +320,10 @@ final class NettyBrokerLink implements BrokerLink {
                 failAll(Cause.CLOSED, "the link is closed");
             }
         });
+    }
+
+    boolean isConnectedTo(EndPoint other) {
+        return accepted && endPoint.equals(other);
     }
 
     boolean isClosed() {

@@ -7,6 +7,7 @@ import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.security.ClientSecurity;
+import io.barnabas.coordination.LinkFailure;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.BrokerLinks;
@@ -54,6 +55,7 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     private final Map<EventLoop, List<NettyBrokerLink>> links = new LinkedHashMap<>();
 
     private final HostLookup hosts = new HostLookup();
+    private final ConnectFailures failures;
     private final int connectTimeoutMs;
     private final Consumer<Integer> onSuspect;
     private final Time time;
@@ -97,6 +99,7 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
         this.onSuspect = onSuspect;
         this.time = time;
         this.security = security;
+        this.failures = new ConnectFailures(this, (id, at) -> id != brokerId && isListed(id, at), time);
         for (EventExecutor loop : group) {
             sharedLoops.add((EventLoop) loop);
         }
@@ -129,6 +132,31 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     EndPoint address(int brokerId, EndPoint former) {
         EndPoint present = addresses.apply(brokerId, former.listenerName());
         return present == null ? former : present;
+    }
+
+    private boolean isListed(int brokerId, EndPoint endPoint) {
+        EndPoint present = addresses.apply(brokerId, endPoint.listenerName());
+        return present != null && present.address().equals(endPoint.address());
+    }
+
+    @Override
+    public List<LinkFailure> failures() {
+        return failures.lasting();
+    }
+
+    void onConnected(int brokerId, EndPoint endPoint) {
+        failures.onConnected(brokerId, endPoint);
+    }
+
+    void onNotConnected(int brokerId, EndPoint endPoint, boolean mayBePaused, String reason) {
+        // A paused or busy broker lets new connections time out, but its kernel keeps the old ones alive.
+        if (!mayBePaused || !isConnectedTo(endPoint)) {
+            failures.onFailure(brokerId, endPoint, reason, sharedLoops.get(0));
+        }
+    }
+
+    private synchronized boolean isConnectedTo(EndPoint endPoint) {
+        return links.values().stream().flatMap(List::stream).anyMatch(link -> link.isConnectedTo(endPoint));
     }
 
     @Override

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.common.ManualTime;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.AlterPartitionRequestData;
@@ -25,6 +26,7 @@ import io.barnabas.common.protocol.RequestHeader;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.coordination.LinkFailure;
 import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
@@ -59,6 +61,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import jdk.net.ExtendedSocketOptions;
@@ -206,6 +209,63 @@ class NettyBrokerLinksTest {
             // Then
             assertEquals(8_000, channel.config().getOption(EpollChannelOption.TCP_USER_TIMEOUT));
             assertEquals(6, channel.config().getOption(EpollChannelOption.TCP_KEEPCNT));
+        }
+    }
+
+    @Test
+    void shouldReportLastingFailuresButNoTimeOutsBesideAWorkingConnection() throws Exception {
+        ManualTime time = new ManualTime();
+        try (var own = new NettyBrokerLinks(1, 2_000, id -> {}, time, to -> ClientSecurity.PLAINTEXT);
+                ScriptedPeer peer = new ScriptedPeer(NettyBrokerLinksTest::shutDown)) {
+            // Given
+            var working = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", peer.port());
+            var closed = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", 1);
+            own.followAddresses((id, listener) -> id == 2 ? working : closed);
+            Outcomes outcomes = new Outcomes();
+            send(own.open(2, working, "1"), outcomes, PATIENCE_MS);
+            outcomes.next();
+
+            // When
+            for (int seconds : List.of(0, 9, 1)) {
+                assertEquals(List.of(), own.failures());
+                time.pass(seconds, TimeUnit.SECONDS);
+                own.onNotConnected(2, working, true, "no connection in time");
+                send(own.open(3, closed, "1"), outcomes, PATIENCE_MS);
+                outcomes.next();
+            }
+
+            // Then
+            assertEquals(
+                    List.of(new LinkFailure(3, "127.0.0.1:1", time.milliseconds() - 10_000, "it refuses connections")),
+                    own.failures());
+        }
+    }
+
+    @Test
+    void shouldReportAPeerThatClosesEachConnectionUntilItResponds() throws Exception {
+        ManualTime time = new ManualTime();
+        AtomicBoolean repaired = new AtomicBoolean();
+        try (var own = new NettyBrokerLinks(1, 2_000, id -> {}, time, to -> ClientSecurity.PLAINTEXT);
+                ScriptedPeer peer = new ScriptedPeer(request -> repaired.get() ? shutDown(request) : new byte[0])) {
+            // Given
+            var endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", peer.port());
+            own.followAddresses((id, listener) -> endPoint);
+            BrokerLink link = own.open(2, endPoint, "1");
+            Outcomes outcomes = new Outcomes();
+            for (int i = 0; i < 2; i++) {
+                time.pass(10, TimeUnit.SECONDS);
+                send(link, outcomes, PATIENCE_MS);
+                outcomes.next();
+            }
+            assertEquals(1, own.failures().size());
+
+            // When
+            repaired.set(true);
+            send(link, outcomes, PATIENCE_MS);
+            outcomes.next();
+
+            // Then
+            assertEquals(List.of(), own.failures());
         }
     }
 
