@@ -8,11 +8,13 @@ import io.barnabas.metadata.ReportedProblem;
 import io.barnabas.tools.doctor.Finding.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
-/** Asks each broker for the problems that only it knows, such as offline replicas and stray logs. */
+/** Asks each broker for the problems that only it knows, such as offline replicas and stray logs, and compares their metadata. */
 final class BrokersStep implements Step {
     private static final String INDENT = "  ";
+    private static final int DIFFERENCES_SHOWN = 5;
 
     private final String commandConfig;
 
@@ -33,6 +35,24 @@ final class BrokersStep implements Step {
 
     @Override
     public Finding examine(Examination examination) {
+        return withDifferences(reported(examination), MetadataViews.differences(examination), examination);
+    }
+
+    static Finding withDifferences(Finding reported, Set<String> differences, Examination examination) {
+        if (differences.isEmpty()) {
+            return reported;
+        }
+        examination.doubtMetadata();
+        List<String> lines = new ArrayList<>(reported.advice());
+        lines.add("Differences in the metadata: " + differences.size());
+        differences.stream().limit(DIFFERENCES_SHOWN).forEach(line -> lines.add(INDENT + line));
+        lines.add(INDENT + "The controller's updates do not reach every broker, so clients and the other steps may get"
+                + " outdated leaders. The controller's logs/controller.log names the brokers that it cannot reach.");
+        String text = "the brokers disagree" + (reported.verdict() == Verdict.SKIPPED ? "" : "; " + reported.text());
+        return new Finding(reported.failed() ? Verdict.FAIL : Verdict.WARN, text, lines);
+    }
+
+    private Finding reported(Examination examination) {
         var all = examination.sendToAll(
                 ApiKeys.DESCRIBE_PROBLEMS, new DescribeProblemsRequestData(), DescribeProblemsResponseData::new);
         SortedMap<Integer, DescribeProblemsResponseData> responses = all.received();
@@ -46,6 +66,11 @@ final class BrokersStep implements Step {
             return Finding.skipped("not checked: Apache Kafka's brokers do not report their problems");
         }
         List<ReportedProblem> problems = ReportedProblem.of(responses);
+        if (problems.stream()
+                .anyMatch(problem -> problem.kind().equals(ReportedProblem.BROKEN_LINKS)
+                        || problem.kind().equals(ReportedProblem.STALLED_LEADERS))) {
+            examination.doubtMetadata();
+        }
         lines.addAll(lines(problems, examination, commandConfig));
         String text = MetadataStep.counted(responses.size(), "broker") + " reported "
                 + MetadataStep.counted(problems.size(), "problem");

@@ -30,6 +30,7 @@ final class Examination {
     private final List<Server> listening = new ArrayList<>();
     private Server speaking;
     private MetadataResponseData metadata;
+    private boolean metadataInDoubt;
 
     /**
      * @param settings the client's settings, from {@code --command-config}
@@ -144,5 +145,14 @@ final class Examination {
 
     MetadataResponseData metadata() {
         return metadata;
+    }
+
+    /** Records that a replica may be listed as in sync although it is not, for example because of a broken link. */
+    void doubtMetadata() {
+        metadataInDoubt = true;
+    }
+
+    boolean isMetadataInDoubt() {
+        return metadataInDoubt;
     }
 }

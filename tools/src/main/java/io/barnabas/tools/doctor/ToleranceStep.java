@@ -65,7 +65,7 @@ final class ToleranceStep implements Step {
 
     static Finding examine(Examination examination, List<MetadataResponseTopic> topics) {
         try {
-            return judge(examination.metadata(), topics, minIsrs(examination, topics));
+            return judge(examination.metadata(), topics, minIsrs(examination, topics), examination.isMetadataInDoubt());
         } catch (IOException | SchemaException | ApiException e) {
             // Without the minimum, any missing replica may mean that writes fail.
             return new Finding(
@@ -121,13 +121,19 @@ final class ToleranceStep implements Step {
     }
 
     static Finding judge(
-            MetadataResponseData cluster, List<MetadataResponseTopic> topics, Map<String, Integer> minIsrs) {
+            MetadataResponseData cluster,
+            List<MetadataResponseTopic> topics,
+            Map<String, Integer> minIsrs,
+            boolean inDoubt) {
         Set<Integer> live =
                 cluster.brokers().stream().map(MetadataResponseBroker::nodeId).collect(Collectors.toSet());
         Map<Tolerance, List<String>> groups = new TreeMap<>(Tolerance.WEAKEST_FIRST);
         for (MetadataResponseTopic each : topics) {
             groups.computeIfAbsent(Tolerance.of(each, live, minIsrs.get(each.name())), first -> new ArrayList<>())
                     .add(each.name());
+        }
+        if (inDoubt) {
+            return unknown(groups);
         }
         List<String> lines = new ArrayList<>();
         groups.forEach((tolerance, names) -> lines.add(tolerance.text() + ": " + some(names)));
@@ -139,6 +145,17 @@ final class ToleranceStep implements Step {
         }
         return new Finding(
                 impaired ? Verdict.FAIL : Verdict.OK, "how many brokers each topic can lose right now", lines);
+    }
+
+    private static Finding unknown(Map<Tolerance, List<String>> groups) {
+        String text = "unknown: do not rely on the in-sync replicas until the step 'brokers' passes";
+        List<String> impaired = groups.entrySet().stream()
+                .filter(group -> group.getKey().isImpaired())
+                .flatMap(group -> group.getValue().stream())
+                .toList();
+        return impaired.isEmpty()
+                ? Finding.warn(text)
+                : Finding.fail(text, "Too few are left, so writes with acks=all fail already: " + some(impaired));
     }
 
     private static String some(List<String> names) {

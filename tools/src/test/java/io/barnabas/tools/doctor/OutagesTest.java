@@ -40,6 +40,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The metadata says that broker 1 leads the topic t and the offsets topic, and that all their replicas are in sync. */
 class OutagesTest {
@@ -324,5 +326,15 @@ class OutagesTest {
         offsets.setReplicaNodes(List.of(1, 2));
 
         assertDoctor(1, "writes with acks=all fail already: __consumer_offsets", "--topic", "t");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Broken links", "Leaders that cannot commit"})
+    void shouldNotSayHowManyBrokersMayFailWhileTheIsrMayBeWrong(String title) {
+        problems.problems().add(new DescribedProblem().setTitle(title).setCount(1));
+        assertDoctor(0, "tolerance  warn unknown");
+
+        offsets.setReplicaNodes(List.of(1, 2));
+        assertDoctor(1, "writes with acks=all fail already: __consumer_offsets");
     }
 }

@@ -100,7 +100,7 @@ class StepsTest {
                 .setBrokers(Stream.of(0, 1, 2)
                         .map(id -> new MetadataResponseBroker().setNodeId(id))
                         .toList());
-        return ToleranceStep.judge(cluster, topics, minIsrs);
+        return ToleranceStep.judge(cluster, topics, minIsrs, false);
     }
 
     @Test
