@@ -57,6 +57,15 @@ class BrokenLinksTest {
     }
 
     @Test
+    void shouldNotRebalanceToAReplicaThatCannotFetch() {
+        start(2, "1>2 3>2");
+
+        assertEquals(
+                2,
+                after(new ControllerEvent.AutoPreferredReplicaLeaderElection(0)).leader());
+    }
+
+    @Test
     void shouldNotElectADamagedSuccessor() {
         start(1, "2>1 3>1");
         transcript.on(new ControllerEvent.DamageReported(3, Set.of(T0)));

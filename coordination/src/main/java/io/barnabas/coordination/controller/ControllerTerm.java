@@ -216,7 +216,9 @@ final class ControllerTerm {
         new AdminNodes(dependencies.store(), term).begin();
         new DemotionWatcher(dependencies.store(), term, config.replicaLagTimeMaxMs()).begin();
         if (config.rebalance().enable()) {
-            rebalanceLater(FIRST_REBALANCE_MS);
+            // Just after a repair, in-sync replicas lack all records that a cut-off leader has taken with acks=1.
+            rebalanceLater(FIRST_REBALANCE_MS
+                    + (links.cut().values().stream().allMatch(Set::isEmpty) ? 0 : 2 * config.replicaLagTimeMaxMs()));
         }
     }
 
