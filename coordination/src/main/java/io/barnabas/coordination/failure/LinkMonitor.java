@@ -44,6 +44,7 @@ final class LinkMonitor {
     private static final int ATTEMPT_TICKS = 4;
 
     private final int self;
+    private final long selfEpoch;
     private final CoordinationEnvironment environment;
     private final Loop loop;
     private final LinkReports reports;
@@ -64,6 +65,7 @@ final class LinkMonitor {
             StoreRelay relay,
             LinkListener listener) {
         this.self = own.id();
+        this.selfEpoch = own.epoch();
         this.environment = environment;
         this.loop = loop;
         this.relay = relay;
@@ -178,6 +180,9 @@ final class LinkMonitor {
         private @Nullable Attempt attempt;
 
         private boolean connected;
+        /** Also true for a broker that has registered before this one. */
+        private boolean wasReached;
+
         private int failedAttempts;
         private String reason = "";
         private int downTicks;
@@ -189,6 +194,7 @@ final class LinkMonitor {
             this.broker = broker;
             this.endPoint = endPoint;
             this.onEnd = onEnd;
+            this.wasReached = broker.epoch() < selfEpoch;
         }
 
         void connect() {
@@ -223,19 +229,34 @@ final class LinkMonitor {
                 // The kernel may have backed off while the other process was paused.
                 attempt = null;
             }
-            relay.setCut(broker.id(), isCut());
             if (isCut()) {
                 report.cut().add(broker.id());
             }
             if (confirmedTicks == ATTEMPT_TICKS) {
                 LOG.warn(
-                        "Broker {} cannot connect to broker {} at {}, which is running: {}. Requests from and to the controller go through ZooKeeper instead. Check firewalls, routes and DNS",
+                        "Broker {} cannot connect to broker {} at {}, which is running: {}. Check firewalls, routes, DNS and its advertised.listeners",
                         self,
                         broker.id(),
                         endPoint.address(),
                         reason);
+            }
+            boolean isRelayed = isCut() && !mayHaveWrongAddress();
+            if (relay.setCut(broker.id(), isRelayed) && isRelayed) {
+                LOG.info("Requests from and to the controller now go to broker {} through ZooKeeper", broker.id());
                 listener.onCut(broker.id());
             }
+        }
+
+        /**
+         * Whether nobody is known to have reached the broker since it registered. With roles, it would join the ISRs, and a rolling restart
+         * would carry its wrong settings to all brokers.
+         */
+        private boolean mayHaveWrongAddress() {
+            return !wasReached
+                    && live.stream()
+                            .filter(other ->
+                                    other.id() != self && other.epoch() < broker.epoch() && runsDetector(other))
+                            .allMatch(other -> reports.of(other).silent().containsKey(broker.id()));
         }
 
         private boolean isCut() {
@@ -284,6 +305,7 @@ final class LinkMonitor {
                     }
                     relay.setCut(broker.id(), false);
                     connected = true;
+                    wasReached = true;
                     failure = null;
                     downTicks = 0;
                     confirmedTicks = 0;

@@ -47,6 +47,19 @@ class LinkMonitorTest {
     }
 
     @Test
+    void shouldRelayToANewBrokerOnlyIfAnotherOneReachesIt() {
+        List.of(1, 2, 3).forEach(id -> cluster.from(id, 4, Finding.UNREACHABLE));
+        cluster.start(4);
+        assertTrue(linksAfter(60_000).isCut(1, 4));
+        assertFalse(cluster.broker(1).relay.isNeeded(4));
+
+        cluster.heal(2, 4);
+        cluster.pass(PROVED_MS);
+
+        assertTrue(cluster.broker(1).relay.isNeeded(4));
+    }
+
+    @Test
     void shouldNotUseTheStoreWhileNothingChanges() {
         cluster.cut(1, 2);
         cluster.pass(PROVED_MS);
