@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
 final class LinkReports {
     private static final Logger LOG = LoggerFactory.getLogger(LinkReports.class);
     private static final long RETRY_MS = 500;
+    /** The time in which a listing shows that a report is gone. Without it, all brokers would read all reports of a dead one during its failover. */
+    private static final long LISTING_MS = 100;
 
     private final MetadataStore store;
     private final Loop loop;
@@ -33,6 +35,7 @@ final class LinkReports {
     private @Nullable LinkReport stored = LinkReport.EMPTY;
 
     private boolean writing;
+    private Set<Mark> listed = Set.of();
 
     LinkReports(MetadataStore store, Loop loop, BrokerRegistration own, Runnable onChange) {
         this.store = store;
@@ -55,6 +58,7 @@ final class LinkReports {
 
     /** Follows the reports of a new listing. */
     void onMarks(Set<Mark> marks) {
+        listed = marks;
         for (Mark mark : marks) {
             if (mark.kind() == Kind.LINKS && reports.putIfAbsent(mark, LinkReport.EMPTY) == null) {
                 read(mark);
@@ -63,7 +67,12 @@ final class LinkReports {
     }
 
     private void read(Mark mark) {
-        Runnable again = loop.callback(() -> read(mark));
+        if (!listed.contains(mark)) {
+            reports.remove(mark);
+            onChange.run();
+            return;
+        }
+        Runnable again = loop.callback(() -> loop.schedule(() -> read(mark), LISTING_MS));
         store.get(mark.path(), path -> again.run()).whenComplete(loop.callback((node, thrown) -> {
             if (thrown == null) {
                 reports.put(mark, decode(mark, node.data()));

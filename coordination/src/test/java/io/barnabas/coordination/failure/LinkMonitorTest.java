@@ -34,7 +34,7 @@ class LinkMonitorTest {
 
         assertTrue(linksAfter(1_000).isSilent(1, 2));
         assertFalse(linksAfter(3_000).isCut(1, 2));
-        assertTrue(linksAfter(2_000).isCut(1, 2));
+        assertTrue(linksAfter(2_500).isCut(1, 2));
         assertTrue(linksAfter(0).works(2, 1));
         assertEquals("inside:2", cluster.broker(1).detector.silentLinks().get(0).address());
 
@@ -139,7 +139,7 @@ class LinkMonitorTest {
 
         cluster.reregister(broker);
 
-        assertFalse(linksAfter(1_000).isCut(1, 2));
+        assertFalse(linksAfter(1_500).isCut(1, 2));
         assertTrue(linksAfter(2 * PROVED_MS).isCut(1, 2));
     }
 }
