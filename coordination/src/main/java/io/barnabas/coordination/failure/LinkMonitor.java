@@ -242,7 +242,9 @@ final class LinkMonitor {
             }
             boolean isRelayed = isCut() && !mayHaveWrongAddress();
             if (relay.setCut(broker.id(), isRelayed) && isRelayed) {
-                LOG.info("Requests from and to the controller now go to broker {} through ZooKeeper", broker.id());
+                LOG.info(
+                        "If this broker or broker {} is the controller, its requests now go through ZooKeeper",
+                        broker.id());
                 listener.onCut(broker.id());
             }
         }

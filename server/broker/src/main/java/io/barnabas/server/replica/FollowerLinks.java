@@ -53,6 +53,10 @@ public final class FollowerLinks {
         return last != null && nowMs.getAsLong() - last.get() < FETCHING_MS;
     }
 
+    boolean isCut(int from, int to) {
+        return links.isCut(from, to);
+    }
+
     /** Whether any broker reports that its link to that one is cut. */
     boolean hasCutsTowards(int brokerId) {
         BrokenLinks now = links;

@@ -358,6 +358,7 @@ final class IsrManager {
                         .append(follower.progress().logEndOffset())
                         .append(", lastCaughtUpTimeMs: ")
                         .append(follower.progress().lastCaughtUpTimeMs())
+                        .append(links.isCut(member, brokerId) ? ", cannot connect to this broker" : "")
                         .append(')');
             }
         }
