@@ -22,7 +22,7 @@ public final class Faults {
     /** Sessions expire after two seconds, and followers leave the in-sync set after three. A short pause exceeds both. */
     public static final List<String> SETTINGS = List.of(
             BrokerCluster.FOUR_NETWORK_THREADS,
-            "zookeeper.session.timeout.ms=2000",
+            "zookeeper.session.timeout.ms=" + Integer.getInteger("faults.session.ms", 2000),
             "replica.lag.time.max.ms=3000",
             // When packets are dropped, a connection is replaced after this time.
             "replica.socket.timeout.ms=3000",
