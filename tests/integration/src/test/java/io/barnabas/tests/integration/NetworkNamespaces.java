@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -15,6 +17,10 @@ import java.util.stream.IntStream;
  * silently. Requires the permission to create network namespaces.
  */
 public final class NetworkNamespaces implements AutoCloseable {
+    /** The routing table whose gateway does not exist. */
+    private static final String NOWHERE = "7";
+
+    private final List<Runnable> repairs = new ArrayList<>();
     private final String name;
     private final String net;
     private final int size;
@@ -63,6 +69,8 @@ public final class NetworkNamespaces implements AutoCloseable {
             inside(i, "addr", "add", host(i) + "/24", "dev", "eth0");
             inside(i, "link", "set", "eth0", "up");
             inside(i, "link", "set", "lo", "up");
+            inside(i, "neigh", "add", net + "253", "lladdr", "02:00:00:00:00:01", "dev", "eth0");
+            inside(i, "route", "add", "default", "via", net + "253", "table", NOWHERE);
         }
     }
 
@@ -98,13 +106,71 @@ public final class NetworkNamespaces implements AutoCloseable {
         inside(from, "route", "del", "blackhole", host(to) + "/32");
     }
 
+    /** Drops the packets between two places until {@link #repair}. Unlike with {@link #cut}, a new connection gets no error. */
+    public void dropBetween(int one, int other) {
+        drop(one, other, "");
+        drop(other, one, "");
+    }
+
+    public void dropToPort(int from, int to, int port) {
+        drop(from, to, "dport " + port);
+    }
+
+    /** Drops the packets of the connections that two places have now. New connections work. */
+    public void forgetConnections(int one, int other) {
+        Matcher ports = Pattern.compile("(?m):(\\d+) .*:(\\d+) *$")
+                .matcher(run(one, "ss -Htn state established dst " + host(other)));
+        if (!ports.find()) {
+            throw new IllegalStateException("no connection between the places " + one + " and " + other);
+        }
+        do {
+            drop(one, other, "sport " + ports.group(1) + " dport " + ports.group(2));
+            drop(other, one, "sport " + ports.group(2) + " dport " + ports.group(1));
+        } while (ports.find());
+    }
+
+    private void drop(int from, int to, String ports) {
+        String rule = "to " + host(to) + " table " + NOWHERE + " " + ports;
+        change(from, "ip rule add " + rule, "ip rule del " + rule);
+    }
+
+    /** Drops a random share of the packets that reach the place. Needs {@code nft}, because many kernels lack netem. */
+    public void losePackets(int place, int percent) {
+        change(place, "nft add table loss", "nft delete table loss");
+        run(place, "nft add chain loss in { type filter hook input priority 0 ; }");
+        run(place, "nft add rule loss in numgen random mod 100 < " + percent + " drop");
+    }
+
+    /** Limits what the place sends. Packets wait for up to half a second, and further ones are dropped. */
+    public void throttle(int place, int kilobitsPerSecond) {
+        change(
+                place,
+                "tc qdisc add dev eth0 root tbf burst 4k latency 500ms rate " + kilobitsPerSecond + "kbit",
+                "tc qdisc del dev eth0 root");
+    }
+
+    /** Ends all faults except those of {@link #isolate} and {@link #cut}. */
+    public void repair() {
+        repairs.forEach(Runnable::run);
+        repairs.clear();
+    }
+
+    private void change(int place, String command, String undo) {
+        run(place, command);
+        repairs.add(() -> run(place, undo));
+    }
+
+    private String run(int place, String command) {
+        return ip(("netns exec " + space(place) + " " + command).split(" "));
+    }
+
     private void inside(int place, String... arguments) {
         List<String> all = new ArrayList<>(List.of("-n", space(place)));
         all.addAll(List.of(arguments));
         ip(all.toArray(String[]::new));
     }
 
-    private static void ip(String... arguments) {
+    private static String ip(String... arguments) {
         List<String> command = new ArrayList<>(List.of("ip"));
         command.addAll(List.of(arguments));
         try {
@@ -115,6 +181,7 @@ public final class NetworkNamespaces implements AutoCloseable {
                 if (process.waitFor() != 0) {
                     throw new IllegalStateException(String.join(" ", command) + ": " + said.trim());
                 }
+                return said;
             }
         } catch (IOException e) {
             throw new IllegalStateException("the ip command cannot be run: " + e.getMessage(), e);

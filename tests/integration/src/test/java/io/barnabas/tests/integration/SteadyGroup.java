@@ -36,7 +36,16 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 public final class SteadyGroup implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    private final String bootstrap;
+    private static final Map<String, String> SHORT_TIMEOUTS = Map.of(
+            "session.timeout.ms", "6000",
+            "heartbeat.interval.ms", "500",
+            "request.timeout.ms", "5000",
+            "default.api.timeout.ms", "10000",
+            "reconnect.backoff.max.ms", "500",
+            "metadata.max.age.ms", "5000");
+
+    private final Map<String, Object> settings =
+            new HashMap<>(Map.of("auto.offset.reset", "earliest", "enable.auto.commit", "false"));
     private final String group;
     private final String topic;
     private final Map<TopicPartition, Long> committed = new ConcurrentHashMap<>();
@@ -50,7 +59,14 @@ public final class SteadyGroup implements AutoCloseable {
     private record Commit(TopicPartition partition, long offset) {}
 
     public SteadyGroup(String bootstrap, String group, String topic, int size) {
-        this.bootstrap = bootstrap;
+        this(bootstrap, group, topic, size, SHORT_TIMEOUTS);
+    }
+
+    /** @param timeouts the settings that replace the consumer's defaults */
+    public SteadyGroup(String bootstrap, String group, String topic, int size, Map<String, String> timeouts) {
+        settings.putAll(timeouts);
+        settings.put("bootstrap.servers", bootstrap);
+        settings.put("group.id", group);
         this.group = group;
         this.topic = topic;
         for (int i = 0; i < size; i++) {
@@ -62,20 +78,8 @@ public final class SteadyGroup implements AutoCloseable {
     }
 
     private final class Member implements ConsumerRebalanceListener {
-        private final KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers", bootstrap,
-                        "group.id", group,
-                        "auto.offset.reset", "earliest",
-                        "enable.auto.commit", "false",
-                        "session.timeout.ms", "6000",
-                        "heartbeat.interval.ms", "500",
-                        "request.timeout.ms", "5000",
-                        "default.api.timeout.ms", "10000",
-                        "reconnect.backoff.max.ms", "500",
-                        "metadata.max.age.ms", "5000"),
-                new StringDeserializer(),
-                new StringDeserializer());
+        private final KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
         private final Metric closedConnections = consumer.metrics().values().stream()
                 .filter(metric -> metric.metricName().name().equals("connection-close-total"))
                 .findAny()
@@ -154,6 +158,10 @@ public final class SteadyGroup implements AutoCloseable {
         synchronized (processed) {
             return processed.values().stream().mapToInt(BitSet::cardinality).sum();
         }
+    }
+
+    public int commits() {
+        return commits.get();
     }
 
     /** The offset after the highest one that was processed. */
