@@ -4,6 +4,7 @@ import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.disk.SimDiskThreads;
 import io.barnabas.simulation.store.SimZooKeeper;
 import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.simulation.world.Firewall;
 import io.barnabas.storage.log.LogDir;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +14,7 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Causes slow disks, slow links and pauses that stay below Apache Kafka's default time-outs. They come in episodes. The delays of an
+ * Causes slow disks, slow links, short cuts and pauses that stay below Apache Kafka's default time-outs. They come in episodes. The delays of an
  * episode overlap in any way, but all end with it, so together they are no longer than the episode.
  */
 final class Delays {
@@ -22,12 +23,15 @@ final class Delays {
     private static final int MAX_KINDS_PER_EPISODE = 3;
     private static final int MAX_LATENCY_MS = 1_000;
     private static final int MAX_WRITE_MS = 500;
+    private static final int MAX_CUT_MS = 5_000;
 
     enum Kind {
         FROZEN_VOLUME,
         SLOW_FSYNC,
         SLOW_WRITES,
         SLOW_LINKS,
+        PACKET_LOSS,
+        SHORT_CUT,
         PAUSE
     }
 
@@ -62,6 +66,8 @@ final class Delays {
         int episodeMs = random.nextInt(MIN_EPISODE_MS, MAX_EPISODE_MS + 1);
         List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
         Collections.shuffle(kinds, random);
+        // A full accept queue and a short cut can add up to a long cut.
+        kinds.remove(Math.max(kinds.indexOf(Kind.PAUSE), kinds.indexOf(Kind.SHORT_CUT)));
         int count = 1 + random.nextInt(MAX_KINDS_PER_EPISODE);
         for (int i = 0; i < count; i++) {
             Kind kind = kinds.get(i);
@@ -85,6 +91,12 @@ final class Delays {
                 case SLOW_FSYNC -> dirs.forEach(dir -> slowFsync(broker, dir, durationMs));
                 case SLOW_WRITES -> slowWrites(broker, durationMs);
                 case SLOW_LINKS -> slowLinks(broker, durationMs);
+                case PACKET_LOSS ->
+                    last(
+                            durationMs,
+                            broker.process() + " loses packets",
+                            cluster.network().losePackets(broker.id()));
+                case SHORT_CUT -> cut(broker, Math.min(durationMs, MAX_CUT_MS));
                 case PAUSE -> pause(broker, Math.min(durationMs, sessionTimeoutMs - 1_000));
             }
         }
@@ -124,7 +136,25 @@ final class Delays {
         nodes.forEach(node -> cluster.network().addLatency(broker.id(), node, latencyMs));
     }
 
+    private void cut(SimBroker broker, int durationMs) {
+        Firewall firewall = cluster.network().firewall();
+        cluster.brokers().stream()
+                .filter(other -> other != broker)
+                .forEach(other -> firewall.separate(broker.id(), other.id()));
+        last(durationMs, broker.process() + " is cut off from the other brokers", firewall::clear);
+    }
+
     private void pause(SimBroker broker, int durationMs) {
+        if (random.nextInt(4) > 0) {
+            last(
+                    durationMs,
+                    "the accept queue of " + broker.process() + " is full",
+                    cluster.network().fillAcceptQueue(broker.id()));
+        }
+        if (random.nextInt(4) > 0) {
+            queue.note(broker.process() + " closes its idle connections");
+            cluster.network().resetIdleConnections(broker.id());
+        }
         broker.process().pause();
         last(durationMs, broker.process() + " is paused", () -> {
             broker.process().resume(queue);

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 final class HarmlessScenario {
     private static final int SESSION_TIMEOUT_MS = 18_000;
     private static final int TIMEOUT_MS = 30_000;
-    private static final Map<String, String> SETTINGS = Map.of(
+    static final Map<String, String> DEFAULT_TIMEOUTS = Map.of(
             "zookeeper.session.timeout.ms", Integer.toString(SESSION_TIMEOUT_MS),
             "replica.lag.time.max.ms", Integer.toString(TIMEOUT_MS),
             "replica.socket.timeout.ms", Integer.toString(TIMEOUT_MS),
@@ -58,7 +58,7 @@ final class HarmlessScenario {
     }
 
     HarmlessScenario(long seed, Hooks hooks) {
-        Map<String, String> settings = new TreeMap<>(SETTINGS);
+        Map<String, String> settings = new TreeMap<>(DEFAULT_TIMEOUTS);
         settings.putAll(hooks.settings());
         this.seed = seed;
         this.cluster = new SimulatedCluster(seed, Math.floorMod(seed, 4) == 0 ? 4 : 3, settings, hooks);

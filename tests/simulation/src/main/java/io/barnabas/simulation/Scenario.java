@@ -67,6 +67,7 @@ public final class Scenario {
     private final ProtectionCast protection;
     private final Accidents accidents;
     private final TierCast tier;
+    private final Cuts cuts;
     private Cast cast;
 
     /** @param calm true for a run without faults */
@@ -104,6 +105,10 @@ public final class Scenario {
             size = Math.max(4, size);
             BalancerCast.SETTINGS.forEach(settings::putIfAbsent);
         }
+        if (Cuts.isIn(seed)) {
+            size = Cuts.size(seed, size);
+            Cuts.settings(seed).forEach(settings::putIfAbsent);
+        }
         this.cluster = new SimulatedCluster(seed, size, settings, hooks);
         if (hasShareGroup && settings.get("log.segment.bytes").equals("2048")) {
             // With aborted records between the locked ones, a snapshot needs more. A real topic has 100 MiB.
@@ -119,6 +124,7 @@ public final class Scenario {
         this.protection = protects ? new ProtectionCast(cluster, admin, clientNode()) : null;
         this.accidents = hasAccident ? new Accidents(cluster, admin, accident) : null;
         this.tier = tiers ? new TierCast(cluster, admin, clientNode(), hooks) : null;
+        this.cuts = Cuts.isIn(seed) && !calm ? new Cuts(cluster, seed) : null;
     }
 
     private static Clients clients(long seed) {
@@ -160,6 +166,25 @@ public final class Scenario {
                 cluster, admin, clientNodes, 300 + random.nextInt(2_500), random.nextInt(3) == 0, focus, copies);
         Cleaners cleaners = new Cleaners(cluster, hooks, 100 + random.nextInt(1_500));
         cleaners.start();
+        if (cuts == null) {
+            runFaults(focus, faults, cleaners);
+        } else {
+            runCut(faults, cleaners);
+        }
+    }
+
+    private void runCut(Faults faults, Cleaners cleaners) {
+        cuts.play(transactional, faults, admin);
+        faults.stop();
+        admin.stop();
+        cast.calm();
+        cast.stop();
+        cast.stopStalling();
+        recoverAndAudit(cleaners);
+        cuts.audit();
+    }
+
+    private void runFaults(Focus focus, Faults faults, Cleaners cleaners) {
         if (balancer != null) {
             balancer.start(faults);
         }
@@ -355,7 +380,7 @@ public final class Scenario {
         }
     }
 
-    private static List<TopicPartition> partitions(String topic, int count) {
+    static List<TopicPartition> partitions(String topic, int count) {
         List<TopicPartition> partitions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             partitions.add(new TopicPartition(topic, i));
@@ -403,7 +428,10 @@ public final class Scenario {
         if (tier != null) {
             addTieredTopics();
         }
-        cast.start(calm);
+        if (cuts != null) {
+            cuts.addClients(admin, cast, this::awaitTopic);
+        }
+        cast.start(calm || cuts != null && !cuts.hasFaults());
     }
 
     private void addTieredTopics() {
@@ -424,6 +452,6 @@ public final class Scenario {
         awaitTopic(Accidents.SINGLE.topic());
         cast.addProducer(List.of(new TopicPartition(SimLogs.RECENT, 0), Accidents.SINGLE));
         topic("clicks", 1);
-        cast.addProducer(partitions("clicks", 1)).useAcksOne();
+        cast.addProducer(partitions("clicks", 1)).useAcks(1);
     }
 }

@@ -228,7 +228,10 @@ class TransactionMutationsTest {
                 "__consumer_offsets"));
 
         // These seeds have transactions and an absence.
-        for (long seed = 6; seed < Scenario.FIRST_TIER_SEED && !unseen.isEmpty(); seed += 6) {
+        for (long seed = 6; seed < 1_000 + Cuts.FIRST_SEED && !unseen.isEmpty(); seed += 6) {
+            if (seed % 1_000 >= Cuts.FIRST_SEED) {
+                continue;
+            }
             try {
                 new Scenario(seed, hooks, false).play(Focus.ABSENCE);
             } catch (SimulationFailure failure) {

@@ -86,10 +86,11 @@ public final class SimBroker {
     private final SimNetwork network;
     private final SimZooKeeper zooKeeper;
     private final Hooks hooks;
-    private final KafkaConfig config;
+    private final Map<String, String> properties;
     private final SimDisk disk;
     private final SimTime time;
     private final EventQueue queue;
+    private KafkaConfig config;
     private Optional<String> rack = Optional.empty();
     private final Map<String, Map<String, String>> topicSettings = new TreeMap<>();
     private SimBucket bucket;
@@ -127,6 +128,7 @@ public final class SimBroker {
         all.putIfAbsent("barnabas.log.dir.timeout.ms", "4000");
         all.putIfAbsent("log.preallocate", Boolean.toString(random.nextInt(8) == 0));
         all.putIfAbsent("barnabas.log.dir.unflushed.bytes", Integer.toString(1_024 << random.nextInt(8)));
+        this.properties = all;
         this.config = KafkaConfig.of(all);
         this.time = new SimTime(queue, random.nextInt(4_000) - 2_000, random.nextInt(1_000_000));
         this.disk = new SimDisk(time);
@@ -155,6 +157,12 @@ public final class SimBroker {
 
     public Optional<String> rack() {
         return rack;
+    }
+
+    /** Changes a setting of this broker alone. Call it before the first start. */
+    public void configure(String key, String value) {
+        properties.put(key, value);
+        config = KafkaConfig.of(properties);
     }
 
     /** Call it before the first start. */
@@ -453,7 +461,8 @@ public final class SimBroker {
         return (brokerId, endPoint, clientId) -> hooks.link(
                 id,
                 brokerId,
-                new SimLink(network, of, node(endPoint), clientId, () -> ofCoordination.suspect(brokerId)));
+                new SimLink(network, of, node(endPoint), clientId, () -> ofCoordination.suspect(brokerId))
+                        .withKeepalives());
     }
 
     private SimExecutor thread(String name) {
@@ -486,10 +495,18 @@ public final class SimBroker {
 
     private BrokerProbe probe() {
         SimProcess of = process;
-        return endPoint -> {
-            CompletableFuture<BrokerProbe.Finding> found = new CompletableFuture<>();
-            network.connect(of, node(endPoint), PROBE_TIMEOUT_NS / 1_000_000, new Probing(found));
-            return found;
+        return new BrokerProbe() {
+            @Override
+            public CompletableFuture<Finding> probe(EndPoint endPoint) {
+                CompletableFuture<Finding> found = new CompletableFuture<>();
+                network.connect(of, node(endPoint), PROBE_TIMEOUT_NS / 1_000_000, new Probing(found));
+                return found;
+            }
+
+            @Override
+            public Held hold(EndPoint endPoint, Holder holder) {
+                return new IdleConnection(network, of, node(endPoint), holder);
+            }
         };
     }
 

@@ -32,6 +32,7 @@ public final class SimLink implements BrokerLink {
     private int attempt;
     private boolean connecting;
     private boolean closed;
+    private boolean hasKeepalives;
     private int correlation;
 
     private static final class Pending {
@@ -59,6 +60,12 @@ public final class SimLink implements BrokerLink {
         this.clientId = clientId;
         this.onRefused = onRefused;
         this.loop = new SimExecutor(network.queue(), process, "link of " + clientId).asEventLoop();
+    }
+
+    /** Lets a cut end the connection, as between brokers. */
+    SimLink withKeepalives() {
+        hasKeepalives = true;
+        return this;
     }
 
     @Override
@@ -109,7 +116,11 @@ public final class SimLink implements BrokerLink {
                 connecting = false;
                 connection = made;
                 List.copyOf(pending).forEach(SimLink.this::transmit);
-                return new ClientEnd(made);
+                ClientEnd end = new ClientEnd(made);
+                if (hasKeepalives) {
+                    made.keepAlive(end::onClosed);
+                }
+                return end;
             }
 
             @Override
@@ -186,7 +197,6 @@ public final class SimLink implements BrokerLink {
         @Override
         public void onClosed() {
             if (of == connection) {
-                connection = null;
                 drop(LinkException.Cause.DISCONNECTED);
             }
         }

@@ -78,9 +78,9 @@ public final class SimProducer extends SimClient {
         keys = count;
     }
 
-    /** Writes with acks=1, and so without idempotence. */
-    public void useAcksOne() {
-        acks = 1;
+    /** Writes with acks=0, 1, or -1 for all. The first two are without idempotence. */
+    public void useAcks(int newAcks) {
+        acks = (short) newAcks;
     }
 
     /**
@@ -136,6 +136,12 @@ public final class SimProducer extends SimClient {
     /** Begins no new batch. Unfinished batches are repeated until they are acknowledged. */
     public void stop() {
         stopping = true;
+    }
+
+    /** Pauses its process until the result is run. */
+    public Runnable pause() {
+        process.pause();
+        return () -> process.resume(queue);
     }
 
     /** Ends its process at once. */

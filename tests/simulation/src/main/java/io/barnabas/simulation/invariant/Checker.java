@@ -106,6 +106,13 @@ public final class Checker {
         return rules;
     }
 
+    /** Adds the rules of a run with a lasting cut. */
+    public CutsDoNoHarm addCuts() {
+        CutsDoNoHarm rules = new CutsDoNoHarm(histories);
+        invariants.add(rules);
+        return rules;
+    }
+
     /** ZooKeeper has gone back to an older copy, while all brokers are down. */
     public void onRestore() {
         histories.onRestore();

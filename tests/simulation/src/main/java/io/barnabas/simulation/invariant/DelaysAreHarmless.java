@@ -4,18 +4,18 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.Record;
+import io.barnabas.coordination.store.MetadataStore.Node;
+import io.barnabas.coordination.store.MetadataStore.Write;
+import io.barnabas.coordination.znode.LinkReport;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.simulation.broker.Codec;
 import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimProducer;
-import io.barnabas.simulation.disk.StoredBatch;
 import io.barnabas.simulation.disk.WatchedLog;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.Frame;
 import io.barnabas.simulation.world.SimConnection;
 import io.barnabas.simulation.world.SimNetwork;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,6 +54,19 @@ public final class DelaysAreHarmless extends Invariant {
         }
     }
 
+    @Override
+    void onWrites(List<Write> writes) {
+        for (Write write : writes) {
+            Node report = write.path().startsWith(CutsDoNoHarm.REPORTS)
+                    ? histories.store().peek(write.path())
+                    : null;
+            if (report != null
+                    && !LinkReport.decode(write.path(), report.data()).cut().isEmpty()) {
+                violated(write.path() + " reports a cut");
+            }
+        }
+    }
+
     /** A producer has got an error, or no response. */
     public void onFailedWrite(String description) {
         fail(description);
@@ -88,7 +101,7 @@ public final class DelaysAreHarmless extends Invariant {
         }
         long records = 0;
         for (TopicPartition partition : written) {
-            List<String> committed = committedValues(partition);
+            List<String> committed = histories.of(partition).committedValues();
             records += committed.size();
             for (SimProducer producer : producers) {
                 List<String> sent = producer.values(partition);
@@ -99,17 +112,5 @@ public final class DelaysAreHarmless extends Invariant {
             }
         }
         return records;
-    }
-
-    private List<String> committedValues(TopicPartition partition) {
-        List<String> values = new ArrayList<>();
-        for (StoredBatch batch : histories.of(partition).committed) {
-            for (Record record : batch.view()) {
-                values.add(StandardCharsets.US_ASCII
-                        .decode(record.value().duplicate())
-                        .toString());
-            }
-        }
-        return values;
     }
 }

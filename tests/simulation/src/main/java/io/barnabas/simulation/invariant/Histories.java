@@ -302,7 +302,7 @@ public final class Histories {
         return history == null || history.forgiven ? -1 : history.committedEnd();
     }
 
-    /** Describes the incomplete recovery: partitions without a leader or a full in-sync set, and unfinished deletions. */
+    /** Describes the incomplete recovery: partitions without a leader or a full in-sync set, unfinished deletions, and traces of cuts. */
     public List<String> notWhole() {
         List<String> missing = new ArrayList<>();
         for (TopicAssignment topic : topics.values()) {
@@ -323,7 +323,10 @@ public final class Histories {
             });
         }
         store.dump().keySet().stream()
-                .filter(path -> path.startsWith("/admin/delete_topics/") || path.equals("/admin/reassign_partitions"))
+                .filter(path -> path.startsWith("/admin/delete_topics/")
+                        || path.equals("/admin/reassign_partitions")
+                        || path.startsWith(CutsDoNoHarm.REPORTS)
+                        || CutsDoNoHarm.RELAYED_CALL.matcher(path).matches())
                 .forEach(path -> missing.add(path + " is left"));
         return missing;
     }

@@ -7,6 +7,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.simulation.disk.LogFiles;
 import io.barnabas.simulation.disk.StoredBatch;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -101,6 +102,18 @@ public final class PartitionHistory {
 
     long committedEnd() {
         return committed.isEmpty() ? 0 : committed.get(committed.size() - 1).lastOffset() + 1;
+    }
+
+    List<String> committedValues() {
+        List<String> values = new ArrayList<>();
+        for (StoredBatch batch : committed) {
+            for (Record record : batch.view()) {
+                values.add(StandardCharsets.US_ASCII
+                        .decode(record.value().duplicate())
+                        .toString());
+            }
+        }
+        return values;
     }
 
     /** Whether a read_committed consumer gets the records of this committed batch. */

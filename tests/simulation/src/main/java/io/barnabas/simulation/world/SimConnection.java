@@ -10,6 +10,11 @@ public final class SimConnection {
         void onClosed();
     }
 
+    /** The last keepalive was answered up to two seconds before a cut. */
+    private static final int MIN_KEEPALIVE_MS = 6_000;
+
+    private static final int MAX_KEEPALIVE_MS = 8_000;
+
     private final SimNetwork network;
     private final SimProcess client;
     private final SimProcess server;
@@ -20,14 +25,59 @@ public final class SimConnection {
     private End serverEnd;
     private boolean closed;
     private boolean closedAtServer;
+    private boolean idle = true;
+    private boolean dropped;
+    private Runnable onKeepaliveTimeout;
+    private EventQueue.Event keepaliveTimeout;
 
     SimConnection(SimNetwork network, SimProcess client, SimProcess server, Reader reader) {
         this.network = network;
         this.client = client;
         this.server = server;
         this.reader = reader;
-        this.there = network.wire(client.node(), server.node(), server);
-        this.back = network.wire(server.node(), client.node(), client);
+        this.there = new Wire(network, client.node(), server.node(), server, this::isFiltered);
+        this.back = new Wire(network, server.node(), client.node(), client, this::isFiltered);
+    }
+
+    private boolean isFiltered() {
+        return dropped || network.firewall().isPortClosed(client.node(), server.node());
+    }
+
+    /** No packet of it arrives any more, and neither end is told. */
+    void drop() {
+        dropped = true;
+    }
+
+    /** Whether it has never carried a request. */
+    boolean isIdle() {
+        return idle;
+    }
+
+    /** Turns the client's TCP keepalives on. The kernels send and answer them, so a pause of either process changes nothing. */
+    public void keepAlive(Runnable onTimeout) {
+        onKeepaliveTimeout = onTimeout;
+        network.keptAlive.add(this);
+        checkKeepalives();
+    }
+
+    /** Called when a route changes, so that a working connection needs no events. */
+    void checkKeepalives() {
+        EventQueue queue = network.queue();
+        boolean isCut = there.isCut() || back.isCut();
+        if (isCut && keepaliveTimeout == null) {
+            keepaliveTimeout =
+                    queue.afterMs(queue.random().nextInt(MIN_KEEPALIVE_MS, MAX_KEEPALIVE_MS), "last keepalive", () -> {
+                        closeByClient();
+                        queue.after(client, 0, "connection timed out", onKeepaliveTimeout);
+                    });
+        } else if (!isCut && keepaliveTimeout != null) {
+            keepaliveTimeout.cancel();
+            keepaliveTimeout = null;
+            if (closed) {
+                // The next keepalive is answered with a reset.
+                notifyOf(server, client, clientEnd);
+            }
+        }
     }
 
     void ends(End ofClient, End ofServer) {
@@ -57,6 +107,7 @@ public final class SimConnection {
     }
 
     public void toServer(String what, Frame frame) {
+        idle = false;
         network.onSending(this, frame);
         there.send(what, () -> reader.onReadable(this, () -> serverEnd.onFrame(frame)));
     }
@@ -82,6 +133,7 @@ public final class SimConnection {
 
     /** The client closes the connection. Its messages are still in flight and may arrive long after. */
     public void closeByClient() {
+        network.keptAlive.remove(this);
         if (!closed) {
             closed = true;
             back.breakDown();
@@ -131,7 +183,7 @@ public final class SimConnection {
 
     /** A process that is cut off gets no notification. Its time-outs detect it. */
     private void notifyOf(SimProcess from, SimProcess whom, End end) {
-        if (!network.isCut(from.node(), whom.node())) {
+        if (!network.isCut(from.node(), whom.node()) && !isFiltered()) {
             network.queue()
                     .after(whom, network.latencyNs(from.node(), whom.node()), "connection closed", end::onClosed);
         }

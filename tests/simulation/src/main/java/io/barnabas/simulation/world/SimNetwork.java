@@ -17,10 +17,19 @@ public final class SimNetwork {
     private static final int JITTER_NS = 400_000;
     private static final int SPIKE_ONE_IN = 400;
     private static final int SPIKE_NS = 40_000_000;
+    private static final int LOSS_ONE_IN = 20;
+    private static final long RETRANSMISSION_NS = 200_000_000;
+    private static final long SYN_RETRANSMISSION_NS = 1_000_000_000;
+
+    /** The connections with TCP keepalives, until their clients close them. */
+    final Set<SimConnection> keptAlive = new LinkedHashSet<>();
 
     private final EventQueue queue;
     private final Map<Integer, Listening> listening = new HashMap<>();
     private final Set<Long> cuts = new HashSet<>();
+    private final Firewall firewall = new Firewall(this::onRoutesChanged);
+    private final Set<Integer> lossyNodes = new HashSet<>();
+    private final Set<Integer> fullAcceptQueues = new HashSet<>();
     private final Map<Long, Integer> slowness = new HashMap<>();
     private final Map<Long, Integer> addedLatencyMs = new HashMap<>();
     private final Set<SimConnection> connections = new LinkedHashSet<>();
@@ -77,9 +86,13 @@ public final class SimNetwork {
         return queue;
     }
 
+    public Firewall firewall() {
+        return firewall;
+    }
+
     /** Creates a one-way channel from a node to a process on another node. */
     public Wire wire(int from, int to, SimProcess receiver) {
-        return new Wire(this, from, to, receiver);
+        return new Wire(this, from, to, receiver, () -> false);
     }
 
     /** Accepts connections until the process ends. */
@@ -106,11 +119,15 @@ public final class SimNetwork {
     /** Tries to connect. */
     public void connect(SimProcess client, int node, long timeoutMs, Connecting connecting) {
         int from = client.node();
-        if (isCut(from, node) || isCut(node, from)) {
+        if (isCut(from, node)
+                || isCut(node, from)
+                || firewall.isPortClosed(from, node)
+                || fullAcceptQueues.contains(node)) {
             queue.after(client, timeoutMs * 1_000_000, "unreachable", connecting::onUnreachable);
             return;
         }
-        queue.after(null, latencyNs(from, node), "connecting", () -> arrive(client, node, timeoutMs, connecting));
+        long delayNs = latencyNs(from, node) + lossNs(from, node, SYN_RETRANSMISSION_NS);
+        queue.after(null, delayNs, "connecting", () -> arrive(client, node, timeoutMs, connecting));
     }
 
     private void arrive(SimProcess client, int node, long timeoutMs, Connecting connecting) {
@@ -207,25 +224,71 @@ public final class SimNetwork {
         if (queue.random().nextInt(SPIKE_ONE_IN) == 0) {
             latency += queue.random().nextInt(SPIKE_NS);
         }
-        return latency * factor + addedLatencyMs.getOrDefault(key(from, to), 0) * 1_000_000L;
+        return latency * factor
+                + addedLatencyMs.getOrDefault(key(from, to), 0) * 1_000_000L
+                + lossNs(from, to, RETRANSMISSION_NS);
+    }
+
+    /** The time until TCP has repeated a packet often enough. */
+    private long lossNs(int from, int to, long retransmissionNs) {
+        long delayNs = 0;
+        while ((lossyNodes.contains(from) || lossyNodes.contains(to))
+                && queue.random().nextInt(LOSS_ONE_IN) == 0) {
+            delayNs = 2 * delayNs + retransmissionNs;
+        }
+        return delayNs;
+    }
+
+    /** Loses 5 % of the node's packets, until the result is run. */
+    public Runnable losePackets(int node) {
+        lossyNodes.add(node);
+        return () -> lossyNodes.remove(node);
+    }
+
+    /** Lets the node's kernel ignore new connections, until the result is run. */
+    public Runnable fillAcceptQueue(int node) {
+        fullAcceptQueues.add(node);
+        return () -> fullAcceptQueues.remove(node);
+    }
+
+    /** Ends the connections to the node that have sent nothing, as a TLS listener does. */
+    public void resetIdleConnections(int node) {
+        List.copyOf(connections).stream()
+                .filter(connection -> connection.serverNode() == node && connection.isIdle())
+                .forEach(SimConnection::reset);
+    }
+
+    /** A firewall forgets the connections between two nodes. New ones work. */
+    public void dropConnections(int one, int other) {
+        for (SimConnection connection : connections) {
+            long route = key(connection.clientNode(), connection.serverNode());
+            if (route == key(one, other) || route == key(other, one)) {
+                connection.drop();
+            }
+        }
+        onRoutesChanged();
     }
 
     public boolean isCut(int from, int to) {
-        return cuts.contains(key(from, to));
+        return cuts.contains(key(from, to)) || firewall.dropsPackets(from, to);
     }
 
     /** Blocks the traffic from one node to the other. The other direction still works. */
     public void cut(int from, int to) {
         cuts.add(key(from, to));
+        onRoutesChanged();
     }
 
     /** The connection works again, so waiting messages continue. */
     public void heal(int from, int to) {
         if (cuts.remove(key(from, to))) {
-            List<Wire> released = new ArrayList<>();
-            holding.removeIf(wire -> wire.isOn(from, to) && released.add(wire));
-            released.forEach(Wire::release);
+            onRoutesChanged();
         }
+    }
+
+    private void onRoutesChanged() {
+        holding.removeIf(Wire::release);
+        keptAlive.forEach(SimConnection::checkKeepalives);
     }
 
     /** Multiplies the latency of this route by the factor. 1 is normal. */

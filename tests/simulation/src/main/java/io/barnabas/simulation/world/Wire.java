@@ -2,6 +2,7 @@ package io.barnabas.simulation.world;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 
 /** One direction of a connection. It delays messages, keeps their order, and holds them while the route is cut. */
 public final class Wire {
@@ -9,13 +10,16 @@ public final class Wire {
     private final int from;
     private final int to;
     private final SimProcess receiver;
+    private final BooleanSupplier isFiltered;
     private final Queue<Runnable> held = new ArrayDeque<>();
     private long lastArrivalNs;
     private boolean broken;
     private boolean stalled;
     private int generation;
 
-    Wire(SimNetwork network, int from, int to, SimProcess receiver) {
+    /** @param isFiltered whether a firewall drops the packets of this connection */
+    Wire(SimNetwork network, int from, int to, SimProcess receiver, BooleanSupplier isFiltered) {
+        this.isFiltered = isFiltered;
         this.network = network;
         this.from = from;
         this.to = to;
@@ -33,7 +37,7 @@ public final class Wire {
                 arrival.run();
             }
         };
-        if (stalled || !held.isEmpty() || network.isCut(from, to)) {
+        if (stalled || !held.isEmpty() || isCut()) {
             held.add(() -> deliver(what, checked));
             network.hold(this);
         } else {
@@ -59,8 +63,8 @@ public final class Wire {
         held.clear();
     }
 
-    boolean isOn(int fromNode, int toNode) {
-        return from == fromNode && to == toNode;
+    boolean isCut() {
+        return network.isCut(from, to) || isFiltered.getAsBoolean();
     }
 
     /** Holds the next messages until {@link #resume}. */
@@ -70,14 +74,14 @@ public final class Wire {
 
     void resume() {
         stalled = false;
-        if (!network.isCut(from, to)) {
-            release();
-        }
+        release();
     }
 
-    void release() {
-        while (!stalled && !held.isEmpty()) {
+    /** Sends the held messages if it can, and returns whether none is left. */
+    boolean release() {
+        while (!stalled && !held.isEmpty() && !isCut()) {
             held.poll().run();
         }
+        return held.isEmpty();
     }
 }

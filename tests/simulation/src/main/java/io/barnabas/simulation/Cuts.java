@@ -1,0 +1,303 @@
+package io.barnabas.simulation;
+
+import io.barnabas.common.TopicPartition;
+import io.barnabas.coordination.znode.ControllerZNode;
+import io.barnabas.simulation.client.SimAdmin;
+import io.barnabas.simulation.client.SimProducer;
+import io.barnabas.simulation.invariant.CutsDoNoHarm;
+import io.barnabas.simulation.invariant.InvariantViolation;
+import io.barnabas.simulation.world.EventQueue;
+import io.barnabas.simulation.world.Firewall;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/** A lasting cut between brokers. ZooKeeper and the clients still reach all of them. */
+final class Cuts {
+    /** Of each thousand seeds, those from this one to the ones with tiered storage have a cut. */
+    static final long FIRST_SEED = 240;
+
+    /** The seeds before this one have each kind with three brokers, with and without transactions. */
+    static final long FIRST_SEED_WITH_FIVE_BROKERS = FIRST_SEED + 2L * Kind.values().length;
+
+    static final long FIRST_SEED_WITH_FAULTS = FIRST_SEED_WITH_FIVE_BROKERS + Kind.values().length;
+
+    /** Its producer pauses before the cut, and goes on with acks=1 at about the time of the offers. */
+    private static final String SUDDEN = "sudden";
+
+    private static final int PACE_MS = 700;
+    private static final int FLAPS = 4;
+
+    /** What was acknowledged before the cut does not count as progress. */
+    private static final long SETTLE_MS = 1_000;
+
+    /** Longer than the interval of the leader rebalance, which must not undo the moves. */
+    private static final long STAY_MS = 11_000;
+
+    /** A client whose transaction has timed out starts again, and aborts or stalls some transactions on purpose. */
+    private static final long TRANSACTION_ALLOWANCE_MS = 10_000;
+
+    enum Kind {
+        ISOLATED_CONTROLLER(20_000, 1),
+        ISOLATED_BROKER(20_000, 1),
+        CLOSED_PORT(20_000, 1),
+        LINK_TO_CONTROLLER(50_000, 0),
+        FORGOTTEN_CONNECTIONS(15_000, 0),
+        ONE_DIRECTION(20_000, 1),
+        /** A broker loses its links one after the other. */
+        STAGGERED(20_000, 1),
+        /** A broker is isolated several times. */
+        FLAPPING(20_000, 1),
+        /** A broker is isolated, and min.insync.replicas is 1. */
+        MIN_ISR_ONE(20_000, 1),
+        /** A broker is isolated, and one runs no failure detector. */
+        WITHOUT_DETECTOR(50_000, 0),
+        ALL_LINKS(50_000, 0);
+
+        private final int goalMs;
+        private final int maxMoves;
+
+        Kind(int goalMs, int maxMoves) {
+            this.goalMs = goalMs;
+            this.maxMoves = maxMoves;
+        }
+
+        static Kind of(long seed) {
+            return values()[Math.floorMod(seed, values().length)];
+        }
+
+        boolean resumesWrites() {
+            return this != WITHOUT_DETECTOR && this != ALL_LINKS;
+        }
+
+        /** With the other kinds, a coordinator and a leader stay where they cannot reach each other. */
+        boolean resumesTransactions() {
+            return resumesWrites() && this != LINK_TO_CONTROLLER && this != MIN_ISR_ONE;
+        }
+    }
+
+    private final SimulatedCluster cluster;
+    private final EventQueue queue;
+    private final Random random;
+    private final Firewall firewall;
+    private final Kind kind;
+    private final boolean hasFaults;
+    private final CutsDoNoHarm rules;
+    private final Map<TopicPartition, SimProducer> producers = new LinkedHashMap<>();
+    private final List<Progress> expected = new ArrayList<>();
+
+    /** A count that must grow within the limit, while the cut lasts. */
+    private record Progress(String name, LongSupplier count, long limitMs) {}
+
+    Cuts(SimulatedCluster cluster, long seed) {
+        this.cluster = cluster;
+        this.queue = cluster.queue();
+        this.random = queue.random();
+        this.firewall = cluster.network().firewall();
+        this.kind = Kind.of(seed);
+        this.hasFaults = hasFaults(seed);
+        this.rules = cluster.checker().addCuts();
+        if (kind == Kind.WITHOUT_DETECTOR) {
+            anyOf(cluster.brokers()).configure("barnabas.failure.detection.enable", "false");
+        }
+    }
+
+    static boolean isIn(long seed) {
+        return Math.floorMod(seed, 1_000L) >= FIRST_SEED && Math.floorMod(seed, 1_000L) < Scenario.FIRST_TIER_SEED;
+    }
+
+    private static boolean hasFaults(long seed) {
+        return Math.floorMod(seed, 1_000L) >= FIRST_SEED_WITH_FAULTS;
+    }
+
+    boolean hasFaults() {
+        return hasFaults;
+    }
+
+    static int size(long seed, int usual) {
+        if (hasFaults(seed)) {
+            return usual;
+        }
+        return Math.floorMod(seed, 1_000L) < FIRST_SEED_WITH_FIVE_BROKERS ? 3 : 5;
+    }
+
+    static Map<String, String> settings(long seed) {
+        if (hasFaults(seed)) {
+            // Otherwise the followers would lag before their links count as cut.
+            return Map.of("replica.lag.time.max.ms", "30000");
+        }
+        Map<String, String> settings = new TreeMap<>(HarmlessScenario.DEFAULT_TIMEOUTS);
+        if (Kind.of(seed) == Kind.MIN_ISR_ONE) {
+            settings.put("min.insync.replicas", "1");
+            // The simulated logs do not read the settings of these topics from ZooKeeper.
+            settings.put("transaction.state.log.min.isr", "1");
+            settings.put("share.coordinator.state.topic.min.isr", "1");
+        } else if (Kind.of(seed) == Kind.FLAPPING) {
+            settings.put("leader.imbalance.check.interval.seconds", "300");
+        }
+        return settings;
+    }
+
+    /** Adds a topic and a producer for each way to write. Each broker leads one partition of each topic. */
+    void addClients(SimAdmin admin, Cast cast, Consumer<String> awaitTopic) {
+        record Topic(String name, int replicas, int acks) {}
+        List<Topic> topics = List.of(
+                new Topic("acks-all", 3, -1),
+                new Topic("acks-1", 3, 1),
+                new Topic("acks-0", 3, 0),
+                new Topic("single", 1, 1),
+                new Topic(SUDDEN, 3, 1));
+        int size = cluster.brokers().size();
+        for (Topic topic : hasFaults ? topics.subList(0, 2) : topics) {
+            admin.create(topic.name(), size, topic.replicas());
+            awaitTopic.accept(topic.name());
+            List<TopicPartition> partitions = Scenario.partitions(topic.name(), size);
+            SimProducer producer = cast.addProducer(partitions, PACE_MS);
+            producer.useAcks(topic.acks());
+            for (TopicPartition partition : partitions) {
+                producers.put(partition, producer);
+                // It makes new records only when the former ones are acknowledged.
+                if (topic.acks() == 1 && !topic.name().equals(SUDDEN) || topic.acks() == -1 && kind.resumesWrites()) {
+                    expected.add(new Progress(
+                            "writes to " + partition,
+                            () -> producer.values(partition).size(),
+                            kind.goalMs));
+                }
+            }
+        }
+    }
+
+    /** Cuts the links, and repairs them in the end. */
+    void play(boolean transactional, Faults faults, SimAdmin admin) {
+        Progress commits = transactional
+                ? new Progress(
+                        "transactions", cluster.transactions()::committed, kind.goalMs + TRANSACTION_ALLOWANCE_MS)
+                : new Progress("commits of offsets", cluster.witness()::commits, kind.goalMs);
+        if (transactional ? kind.resumesTransactions() : kind.resumesWrites()) {
+            expected.add(commits);
+        }
+        cluster.run(2_000 + random.nextInt(2_000));
+        if (hasFaults) {
+            playWithFaults(faults, admin);
+        } else {
+            Runnable resume = producers.get(new TopicPartition(SUDDEN, 0)).pause();
+            rules.relayWrite(1 + random.nextInt(10)).thenRun(resume);
+            cluster.run(SETTLE_MS);
+            rules.allowMoves(kind.maxMoves);
+            cut();
+            awaitProgress();
+            cluster.run(kind.resumesWrites() ? STAY_MS : kind.goalMs);
+            awaitProgress();
+            rules.allowMoves(Integer.MAX_VALUE);
+            resume.run();
+        }
+        repair();
+    }
+
+    private void playWithFaults(Faults faults, SimAdmin admin) {
+        cut();
+        admin.start();
+        cluster.run(random.nextInt(8_000));
+        Runnable fault = random.nextInt(3) == 0 ? this::repair : () -> faults.strike(anyOf(cluster.brokers()));
+        CompletableFuture<Void> aimed =
+                rules.relayWrite(1 + random.nextInt(20)).thenRun(() -> queue.afterMs(0, "fault", fault));
+        cluster.runUntil(aimed::isDone, random.nextInt(20_000));
+        faults.start();
+        cluster.run(5_000 + random.nextInt(15_000));
+        aimed.cancel(false);
+        cluster.run(1);
+    }
+
+    private void cut() {
+        List<Integer> others = new ArrayList<>(
+                IntStream.range(0, cluster.brokers().size()).boxed().toList());
+        int controller = ControllerZNode.decode(
+                cluster.zooKeeper().server().peek(ControllerZNode.PATH).data());
+        int victim =
+                switch (kind) {
+                    case ISOLATED_CONTROLLER -> controller;
+                    case ISOLATED_BROKER, LINK_TO_CONTROLLER ->
+                        anyOf(others.stream().filter(id -> id != controller).toList());
+                    default -> anyOf(others);
+                };
+        others.removeIf(id -> id == victim);
+        queue.note("a cut begins: " + kind + " at broker " + victim + ", with controller " + controller);
+        Runnable isolate = () -> others.forEach(other -> firewall.separate(victim, other));
+        switch (kind) {
+            case ISOLATED_CONTROLLER, ISOLATED_BROKER, MIN_ISR_ONE, WITHOUT_DETECTOR -> isolate.run();
+            case CLOSED_PORT -> others.forEach(other -> firewall.closePort(other, victim));
+            case LINK_TO_CONTROLLER -> firewall.separate(victim, controller);
+            case FORGOTTEN_CONNECTIONS ->
+                others.forEach(other -> cluster.network().dropConnections(victim, other));
+            case ONE_DIRECTION ->
+                others.forEach(
+                        random.nextBoolean()
+                                ? other -> firewall.dropPackets(victim, other)
+                                : other -> firewall.dropPackets(other, victim));
+            case STAGGERED ->
+                others.forEach(other -> {
+                    cluster.run(random.nextInt(30_000 / others.size()));
+                    queue.note("the cut reaches broker " + other);
+                    firewall.separate(victim, other);
+                });
+            case FLAPPING -> flap(isolate);
+            case ALL_LINKS -> {
+                isolate.run();
+                others.forEach(one ->
+                        others.stream().filter(other -> other > one).forEach(other -> firewall.separate(one, other)));
+            }
+        }
+    }
+
+    private void flap(Runnable isolate) {
+        isolate.run();
+        for (int i = 1; i < FLAPS; i++) {
+            cluster.run(6_000 + random.nextInt(12_000));
+            repair();
+            cluster.run(random.nextInt(6_000));
+            queue.note("the cut is back");
+            isolate.run();
+        }
+    }
+
+    private void repair() {
+        queue.note("the cut is repaired");
+        firewall.clear();
+    }
+
+    private void awaitProgress() {
+        long sinceMs = queue.nowMs();
+        cluster.run(SETTLE_MS);
+        Map<Progress, Long> before = new LinkedHashMap<>();
+        expected.forEach(progress -> before.put(progress, progress.count().getAsLong()));
+        before.forEach((progress, count) -> {
+            if (!cluster.runUntil(
+                    () -> progress.count().getAsLong() > count, sinceMs + progress.limitMs() - queue.nowMs())) {
+                throw new InvariantViolation(
+                        "ProgressDuringCuts",
+                        kind + " has stopped the " + progress.name() + " for " + progress.limitMs() + " ms");
+            }
+        });
+        queue.note("all clients have made progress after " + (queue.nowMs() - sinceMs) + " ms");
+    }
+
+    /** Other faults may lose the records that were not written with acks=all. */
+    void audit() {
+        if (!hasFaults) {
+            // No producer waits until its last records are committed.
+            cluster.run(SETTLE_MS);
+            producers.forEach((partition, producer) -> rules.audit(producer, partition));
+        }
+    }
+
+    private <T> T anyOf(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+}
