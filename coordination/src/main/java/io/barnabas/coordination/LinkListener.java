@@ -10,6 +10,11 @@ public interface LinkListener {
     /** Notes that this broker's link to another one is cut, so that the {@link BrokerRelay} is needed. */
     default void onCut(int brokerId) {}
 
+    /** Whether a controller has reached this broker since its start. */
+    default boolean hasMetadata() {
+        return true;
+    }
+
     /** Whether another broker's fetches still arrive here. Its link is not cut then, even if it gets no new connection. */
     default boolean isFetching(int brokerId) {
         return false;

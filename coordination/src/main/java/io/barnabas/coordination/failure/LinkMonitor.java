@@ -44,7 +44,6 @@ final class LinkMonitor {
     private static final int ATTEMPT_TICKS = 4;
 
     private final int self;
-    private final long selfEpoch;
     private final CoordinationEnvironment environment;
     private final Loop loop;
     private final LinkReports reports;
@@ -65,7 +64,6 @@ final class LinkMonitor {
             StoreRelay relay,
             LinkListener listener) {
         this.self = own.id();
-        this.selfEpoch = own.epoch();
         this.environment = environment;
         this.loop = loop;
         this.relay = relay;
@@ -129,7 +127,7 @@ final class LinkMonitor {
     }
 
     private BrokenLinks brokenLinks() {
-        if (reports.isEmpty() || !live.stream().allMatch(this::runsDetector)) {
+        if (reports.isEmpty() || !allRunDetectors()) {
             return BrokenLinks.NONE;
         }
         Map<Integer, Set<Integer>> silent = new TreeMap<>();
@@ -139,6 +137,10 @@ final class LinkMonitor {
             cut.put(broker.id(), reports.of(broker).cut());
         }
         return new BrokenLinks(silent, cut);
+    }
+
+    private boolean allRunDetectors() {
+        return live.stream().allMatch(this::runsDetector);
     }
 
     private boolean runsDetector(BrokerRegistration broker) {
@@ -180,13 +182,13 @@ final class LinkMonitor {
         private @Nullable Attempt attempt;
 
         private boolean connected;
-        /** Also true for a broker that has registered before this one. */
-        private boolean wasReached;
 
         private int failedAttempts;
         private String reason = "";
         private int downTicks;
         private int confirmedTicks;
+        /** For how long the other broker has reported this one. */
+        private int reportedTicks;
         /** The time in the other broker's report that this one has confirmed. */
         private long confirmedSinceMs;
 
@@ -194,7 +196,6 @@ final class LinkMonitor {
             this.broker = broker;
             this.endPoint = endPoint;
             this.onEnd = onEnd;
-            this.wasReached = broker.epoch() < selfEpoch;
         }
 
         void connect() {
@@ -232,33 +233,15 @@ final class LinkMonitor {
             if (isCut()) {
                 report.cut().add(broker.id());
             }
-            if (confirmedTicks == ATTEMPT_TICKS) {
+            if (relay.setCut(broker.id(), isCut()) && isCut()) {
                 LOG.warn(
-                        "Broker {} cannot connect to broker {} at {}, which is running: {}. Check firewalls, routes, DNS and its advertised.listeners",
+                        "Broker {} cannot connect to broker {} at {}, which is running: {}. Check firewalls, routes and DNS. If one of the two is the controller, requests go through ZooKeeper",
                         self,
                         broker.id(),
                         endPoint.address(),
                         reason);
-            }
-            boolean isRelayed = isCut() && !mayHaveWrongAddress();
-            if (relay.setCut(broker.id(), isRelayed) && isRelayed) {
-                LOG.info(
-                        "If this broker or broker {} is the controller, its requests now go through ZooKeeper",
-                        broker.id());
                 listener.onCut(broker.id());
             }
-        }
-
-        /**
-         * Whether nobody is known to have reached the broker since it registered. With roles, it would join the ISRs, and a rolling restart
-         * would carry its wrong settings to all brokers.
-         */
-        private boolean mayHaveWrongAddress() {
-            return !wasReached
-                    && live.stream()
-                            .filter(other ->
-                                    other.id() != self && other.epoch() < broker.epoch() && runsDetector(other))
-                            .allMatch(other -> reports.of(other).silent().containsKey(broker.id()));
         }
 
         private boolean isCut() {
@@ -268,11 +251,27 @@ final class LinkMonitor {
         /** Confirms the other broker's report about the opposite direction. */
         void confirm(LinkReport report) {
             Long sinceMs = reports.of(broker).silent().get(self);
-            if (sinceMs != null && (sinceMs == confirmedSinceMs || !(leaving || listener.isFetching(broker.id())))) {
+            reportedTicks = sinceMs == null ? 0 : reportedTicks + 1;
+            if (sinceMs != null && (sinceMs == confirmedSinceMs || mayConfirm())) {
                 confirmedSinceMs = sinceMs;
                 report.confirmed().put(broker.id(), sinceMs);
                 relay.serve(self, loop);
             }
+        }
+
+        private boolean mayConfirm() {
+            return !leaving && !listener.isFetching(broker.id()) && allRunDetectors() && hasWorkingAddress();
+        }
+
+        /** With a wrong address and relayed roles, this broker would join the ISRs, and a rolling restart would spread its settings. */
+        private boolean hasWorkingAddress() {
+            return listener.hasMetadata()
+                    || (reportedTicks > ATTEMPT_TICKS
+                            && links.values().stream()
+                                    .anyMatch(other -> other.connected
+                                            && !reports.of(other.broker)
+                                                    .silent()
+                                                    .containsKey(self)));
         }
 
         private void onFailure(String why) {
@@ -307,7 +306,6 @@ final class LinkMonitor {
                     }
                     relay.setCut(broker.id(), false);
                     connected = true;
-                    wasReached = true;
                     failure = null;
                     downTicks = 0;
                     confirmedTicks = 0;

@@ -50,11 +50,12 @@ class LinkMonitorTest {
     void shouldRelayToANewBrokerOnlyIfAnotherOneReachesIt() {
         List.of(1, 2, 3).forEach(id -> cluster.from(id, 4, Finding.UNREACHABLE));
         cluster.start(4);
-        assertTrue(linksAfter(60_000).isCut(1, 4));
+        cluster.broker(4).hasMetadata = false;
+        assertFalse(linksAfter(60_000).isCut(1, 4));
         assertFalse(cluster.broker(1).relay.isNeeded(4));
 
         cluster.heal(2, 4);
-        cluster.pass(PROVED_MS);
+        cluster.pass(2 * PROVED_MS);
 
         assertTrue(cluster.broker(1).relay.isNeeded(4));
     }
@@ -110,15 +111,15 @@ class LinkMonitorTest {
     }
 
     @Test
-    void shouldOnlyRelayBesideABrokerWithoutADetector() {
+    void shouldOnlyNameLinksBesideABrokerWithoutADetector() {
         cluster.startApaches(4);
 
         cluster.cut(1, 2);
         cluster.cut(1, 4);
 
         assertEquals(BrokenLinks.NONE, linksAfter(PROVED_MS));
-        assertTrue(cluster.broker(1).relay.isNeeded(2));
-        assertFalse(cluster.broker(1).relay.isNeeded(4));
+        assertFalse(cluster.broker(1).relay.isNeeded(2));
+        assertEquals(2, cluster.broker(1).detector.silentLinks().size());
     }
 
     @Test

@@ -57,6 +57,7 @@ final class WatchedCluster {
         final FailureDetector detector;
         final Set<Integer> fetching = new HashSet<>();
         BrokenLinks links = BrokenLinks.NONE;
+        boolean hasMetadata = true;
 
         Member(InMemoryMetadataStore store, Timeline.Loop loop, CoordinationEnvironment environment) {
             this.store = store;
@@ -68,6 +69,11 @@ final class WatchedCluster {
         @Override
         public void onBrokenLinks(BrokenLinks now) {
             links = now;
+        }
+
+        @Override
+        public boolean hasMetadata() {
+            return hasMetadata;
         }
 
         @Override

@@ -414,6 +414,11 @@ public final class Broker {
             }
 
             @Override
+            public boolean hasMetadata() {
+                return !metadataCache.image().brokers().isEmpty();
+            }
+
+            @Override
             public boolean isFetching(int otherId) {
                 return replicaManager.followerLinks().isFetching(otherId);
             }
