@@ -71,6 +71,8 @@ final class ControllerTerm {
     /** The delay of the count after a change. It looks at all partitions, so changes share one. */
     private static final long COUNT_DELAY_MS = 500;
 
+    /** How long a rebalance waits after a cut may have ended. In-sync replicas still lack what their leader has taken with acks=1. */
+    private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(15);
     /** The time between two attempts to give way. The better broker may be unable to win the election. */
     private static final long GIVE_WAY_BACKOFF_MS = 30_000;
 
@@ -105,6 +107,7 @@ final class ControllerTerm {
     private boolean countScheduled;
     private BrokenLinks links = BrokenLinks.NONE;
     private boolean mayGiveWay = true;
+    private long caughtUpNs;
     /** The number of the current load of the state. Callbacks of an older load are ignored. */
     private int generation;
     /** The reloads since the last successful write, for the backoff. A znode may have invalid data. */
@@ -144,6 +147,7 @@ final class ControllerTerm {
         this.events = events;
         this.elected = elected;
         this.resign = resign;
+        this.caughtUpNs = dependencies.time().nanoseconds();
         this.fenced = new FencedStore(dependencies.store(), elected.epochVersion());
         this.writer = new ControllerRecordWriter(dependencies.store(), fenced);
         this.durability = new DurabilityReader(dependencies.store(), fenced, events::put);
@@ -216,15 +220,17 @@ final class ControllerTerm {
         new AdminNodes(dependencies.store(), term).begin();
         new DemotionWatcher(dependencies.store(), term, config.replicaLagTimeMaxMs()).begin();
         if (config.rebalance().enable()) {
-            // Just after a repair, in-sync replicas lack all records that a cut-off leader has taken with acks=1.
-            rebalanceLater(FIRST_REBALANCE_MS
-                    + (links.cut().values().stream().allMatch(Set::isEmpty) ? 0 : 2 * config.replicaLagTimeMaxMs()));
+            rebalanceLater(FIRST_REBALANCE_MS);
         }
     }
 
     private void rebalanceLater(long delayMs) {
         term.executeLater(
                 () -> {
+                    if (dependencies.time().nanoseconds() - caughtUpNs < 0) {
+                        rebalanceLater(FIRST_REBALANCE_MS);
+                        return;
+                    }
                     submit(new ControllerEvent.AutoPreferredReplicaLeaderElection(
                             config.rebalance().imbalancePercentage()));
                     rebalanceLater(TimeUnit.SECONDS.toMillis(config.rebalance().checkIntervalSeconds()));
@@ -233,6 +239,9 @@ final class ControllerTerm {
     }
 
     void onBrokenLinks(BrokenLinks now) {
+        if (!links.cut().values().stream().allMatch(Set::isEmpty)) {
+            caughtUpNs = dependencies.time().nanoseconds() + CATCH_UP_NS;
+        }
         links = now;
         kafka().ifPresent(loaded -> loaded.replay(new ControllerRecord.LinksObserved(now)));
         maybeGiveWay();
