@@ -27,6 +27,7 @@ final class ConnectFailures {
     private static final long LASTING_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long RETRY_MS = 2_000;
+    private static final long MAX_RETRY_MS = 30_000;
     private static final int RETRY_TIMEOUT_MS = 30_000;
 
     private final Map<Target, Streak> streaks = new ConcurrentHashMap<>();
@@ -73,14 +74,17 @@ final class ConnectFailures {
     }
 
     private void retryLater(Target target, ScheduledExecutorService timer) {
-        if (streaks.containsKey(target) && retried.add(target)) {
+        Streak streak = streaks.get(target);
+        if (streak != null && retried.add(target)) {
+            // A retry can be a failed login, which both brokers log.
+            long delayMs = TimeUnit.NANOSECONDS.toMillis(streak.lastNs() - streak.firstNs()) / 10;
             Loop.trySchedule(
                     timer,
                     () -> retry(target).whenComplete((response, thrown) -> {
                         retried.remove(target);
                         retryLater(target, timer);
                     }),
-                    RETRY_MS);
+                    Math.min(MAX_RETRY_MS, Math.max(RETRY_MS, delayMs)));
         }
     }
 

@@ -206,7 +206,7 @@ final class NettyBrokerLink implements BrokerLink {
             return;
         }
         if (!accepted) {
-            links.onNotConnected(brokerId, endPoint, true, reason);
+            links.onNotConnected(brokerId, endPoint, false, reason);
         }
         failAll(why, reason);
         if (why == Cause.DISCONNECTED && !closed) {
