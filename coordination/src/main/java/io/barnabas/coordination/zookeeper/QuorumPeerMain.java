@@ -4,6 +4,7 @@ import io.barnabas.common.LogText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.apache.zookeeper.common.X509Util;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.ServerConfig;
@@ -12,6 +13,7 @@ import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts ZooKeeper's own server from a zookeeper.properties: standalone, or as a member of an ensemble when the file
@@ -58,13 +60,18 @@ public final class QuorumPeerMain {
         }
     }
 
-    private static QuorumPeerConfig parse(Path file) throws MistakeException {
+    static QuorumPeerConfig parse(Path file) throws MistakeException {
         QuorumPeerConfig config = new QuorumPeerConfig() {
             @Override
             public void parseProperties(Properties properties) throws IOException, ConfigException {
                 if (ServerPropertiesCheck.needsOurProvider(properties)) {
                     properties.setProperty(ServerPropertiesCheck.PROVIDER, PrometheusProvider.class.getName());
                 }
+                // ZooKeeper 3.9 would open a random port. That would let clients without TLS into a server that
+                // requires it.
+                Stream.of("clientPort", "secureClientPort")
+                        .filter(key -> ServerSecurityCheck.isPortOff(properties, key))
+                        .forEach(properties::remove);
                 super.parseProperties(properties);
             }
         };
@@ -82,10 +89,16 @@ public final class QuorumPeerMain {
         if (System.getProperty(ADMIN_SERVER) == null) {
             System.setProperty(ADMIN_SERVER, "false");
         }
-        // Otherwise ZooKeeper 3.9 refuses logins with a password. Apache Kafka ships 3.8, which accepts them.
-        if (System.getProperty(ClientLogin.FILE_PROPERTY) != null
-                && System.getProperty(X509Util.FIPS_MODE_PROPERTY) == null) {
+        // Off, as in Apache Kafka's ZooKeeper 3.8. The mode refuses passwords, and peers whose certificates have no IP
+        // address.
+        if (System.getProperty(X509Util.FIPS_MODE_PROPERTY) == null) {
             System.setProperty(X509Util.FIPS_MODE_PROPERTY, "false");
+        }
+        if (config.isSslQuorum() && Boolean.getBoolean(X509Util.FIPS_MODE_PROPERTY)) {
+            LoggerFactory.getLogger(QuorumPeerMain.class)
+                    .warn(
+                            "In FIPS mode, the certificate of each server needs its IP address. If TLS handshakes between the"
+                                    + " servers fail, add the addresses, or set fips-mode=false or ssl.quorum.clientHostnameVerification=false.");
         }
         return config;
     }

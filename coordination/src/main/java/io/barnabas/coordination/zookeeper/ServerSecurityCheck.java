@@ -47,9 +47,14 @@ final class ServerSecurityCheck {
                 checkSpelling(key);
             }
         }
-        if (properties.containsKey("secureClientPort")) {
+        if (!isPortOff(properties, "secureClientPort")) {
             checkTls();
         }
+    }
+
+    /** Whether a port for clients is missing or 0. Both turn it off in Apache Kafka's ZooKeeper 3.8. */
+    static boolean isPortOff(Properties properties, String key) {
+        return properties.getProperty(key, "0").strip().equals("0");
     }
 
     private void checkProvider(String key, String provider) throws MistakeException {

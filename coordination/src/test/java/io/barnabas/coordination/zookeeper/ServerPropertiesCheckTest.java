@@ -132,8 +132,15 @@ class ServerPropertiesCheckTest {
     }
 
     @Test
+    void shouldNeedNoCertificateForASecurePortThatIsOff() throws IOException {
+        Path file = file("dataDir=DIR\nclientPort=0\nsecureClientPort=0\n");
+
+        assertDoesNotThrow(() -> ServerPropertiesCheck.check(file));
+    }
+
+    @Test
     void shouldNameWhatTlsNeeds() throws IOException {
-        String port = "dataDir=DIR\nsecureClientPort=0\n";
+        String port = "dataDir=DIR\nsecureClientPort=2182\n";
         String netty = port + "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n";
 
         assertEquals(
