@@ -9,6 +9,7 @@ import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 import org.apache.zookeeper.SaslClientCallbackHandler;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.X509Util;
 import org.apache.zookeeper.server.auth.DigestLoginModule;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,9 @@ final class ClientLogin {
      */
     static CoordinationException failure(boolean refused) {
         String section = "section " + section() + " of the JAAS file " + file();
+        if (refused && Boolean.getBoolean(X509Util.FIPS_MODE_PROPERTY)) {
+            section += " (-Dzookeeper.fips-mode=true allows only Kerberos)";
+        }
         return new CoordinationException(
                 refused
                         ? "ZooKeeper refused the login of " + section + ". Correct user and password there, or"

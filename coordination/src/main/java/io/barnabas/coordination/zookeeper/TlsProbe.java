@@ -102,7 +102,8 @@ final class TlsProbe {
         if (message.contains("fatal alert") || message.startsWith("No appropriate protocol")) {
             return hopeless(
                     "the TLS handshake with " + server + " failed (" + message + ")",
-                    "Check zookeeper.ssl.enabled.protocols and zookeeper.ssl.cipher.suites.");
+                    "Check zookeeper.ssl.enabled.protocols and zookeeper.ssl.cipher.suites, and ZooKeeper's"
+                            + " ssl.enabledProtocols and ssl.ciphersuites.");
         }
         return null;
     }

@@ -81,6 +81,17 @@ class ZooKeeperLoginTest {
     }
 
     @Test
+    void shouldNameTheFipsModeThatRefusesAPassword() throws IOException {
+        SecuredServer.logIn(dir, "kafka", SecuredServer.PASSWORD);
+        System.setProperty("zookeeper.fips-mode", "true");
+        try {
+            expectFailure(server.config(10_000, true), "-Dzookeeper.fips-mode=true allows only Kerberos");
+        } finally {
+            System.clearProperty("zookeeper.fips-mode");
+        }
+    }
+
+    @Test
     void shouldConnectWithoutALoginIfTheFileIsForListenersOnly() throws IOException {
         SecuredServer.use(Files.writeString(
                 dir.resolve("client.jaas"), "KafkaServer { any.Module required username=\"broker\"; };"));

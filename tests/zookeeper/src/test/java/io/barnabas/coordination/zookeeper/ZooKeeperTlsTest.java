@@ -173,6 +173,10 @@ class ZooKeeperTlsTest {
         identify(certificates.keyStore("broker", Format.PKCS12));
         expectFailure(server.address(), "does not speak TLS. Use the secureClientPort of ZooKeeper");
 
+        // ZooKeeper 3.8 offers this one by default.
+        settings.put("zookeeper.ssl.cipher.suites", "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256");
+        expectFailure(server.secureAddress(), "ZooKeeper's ssl.enabledProtocols and ssl.ciphersuites.");
+
         settings.put("zookeeper.ssl.cipher.suites", "TLS_NONE");
         expectFailure(server.secureAddress(), "zookeeper.ssl.cipher.suites: Unsupported CipherSuite: TLS_NONE");
 
