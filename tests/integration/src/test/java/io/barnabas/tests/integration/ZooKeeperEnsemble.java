@@ -31,6 +31,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
     private final Path work;
     private final List<Member> members;
     private boolean withMetrics;
+    private List<String> settings = List.of();
     /** Starts another server instead of ours from a file of settings, or is null. */
     private Function<String, RunningProcess> otherServer;
 
@@ -43,6 +44,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         final int electionPort = Ports.free();
         final int metricsPort = Ports.free();
         final List<RunningProcess> runs = new ArrayList<>();
+        Product product = Product.BARNABAS;
 
         Member(int id, Place place) {
             this.id = id;
@@ -101,6 +103,14 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         return ofOther(work, file -> ApacheKafka.java("zookeeper", work, List.of(), release, APACHES_MAIN, file));
     }
 
+    /** Starts Apache Kafka's server in each of the places. The settings override those of this class. */
+    public static ZooKeeperEnsemble ofApache(Path work, List<Place> places, List<String> settings) {
+        ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(work, places);
+        ensemble.settings = settings;
+        ensemble.members.forEach(member -> member.product = Product.APACHE);
+        return started(ensemble);
+    }
+
     /** Starts a release of ZooKeeper that the pom downloads. Its logging libraries come from Apache Kafka. */
     public static ZooKeeperEnsemble ofRelease(Path work, String release) {
         Path tests = Installation.HOME.resolve("tests");
@@ -156,6 +166,12 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
             member.runs.add(otherServer.apply(properties(member).toString()));
             return;
         }
+        if (member.product == Product.APACHE) {
+            String file = properties(member).toString();
+            member.runs.add(ApacheKafka.java(
+                    "zookeeper-" + member.id, work, member.place.prefix(), ApacheKafka.RELEASE, APACHES_MAIN, file));
+            return;
+        }
         member.runs.add(Installation.start(
                 work,
                 member.place.prefix(),
@@ -198,6 +214,7 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
             }
             Installation.write(data.resolve("myid"), Integer.toString(member.id));
         }
+        lines.addAll(settings);
         return Installation.write(work.resolve("zookeeper-" + member.id + ".properties"), lines.toArray(String[]::new));
     }
 
@@ -235,6 +252,13 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
     public void restart(int id) {
         launch(member(id));
         awaitServing();
+    }
+
+    /** Stops a server, and starts that of the product with the same settings and data. Does not wait until it serves. */
+    public void replace(int id, Product product) {
+        process(id).terminate();
+        member(id).product = product;
+        launch(member(id));
     }
 
     public RunningProcess process(int id) {
