@@ -43,7 +43,7 @@ public record BrokenLinks(Map<Integer, Set<Integer>> silent, Map<Integer, Set<In
     /** Whether the broker reaches no majority of the brokers, while another one does. Each counts as reaching itself. */
     public boolean hasBetterController(int brokerId) {
         Set<Integer> all = silent.keySet();
-        return 2 * cut.getOrDefault(brokerId, Set.of()).size() >= all.size()
+        return 2 * all.stream().filter(to -> isCut(brokerId, to)).count() >= all.size()
                 && all.stream()
                         .anyMatch(other ->
                                 2 * all.stream().filter(to -> works(other, to)).count() > all.size());

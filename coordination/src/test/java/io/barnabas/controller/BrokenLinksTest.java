@@ -1,8 +1,10 @@
 package io.barnabas.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LeadershipOffer;
 import io.barnabas.metadata.ReportedLinks;
@@ -54,6 +56,13 @@ class BrokenLinksTest {
         start(1, "2>1 3>1 1?3");
 
         assertEquals(new LeaderAndIsr(3, 1, List.of(2, 3), LeaderAndIsr.RECOVERED, 1), offerTo(3));
+    }
+
+    @Test
+    void shouldNotGiveWayForAReportAboutABrokerThatHasLeft() {
+        Map<Integer, Set<Integer>> cuts = Map.of(1, Set.of(3), 2, Set.of(3));
+
+        assertFalse(new BrokenLinks(cuts, cuts).hasBetterController(1));
     }
 
     @Test
