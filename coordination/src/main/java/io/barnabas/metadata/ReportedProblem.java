@@ -39,6 +39,10 @@ public record ReportedProblem(String kind, SortedMap<Integer, DescribedProblem> 
     /** The kind and its brokers. */
     public String title() {
         int count = byBroker.values().stream().mapToInt(DescribedProblem::count).sum();
+        if (kind.equals(BROKEN_LINKS)) {
+            // The brokers that report a link are often the healthy ones.
+            return kind + " between brokers: " + count;
+        }
         return kind + " on " + brokers(byBroker.keySet()) + (count > byBroker.size() ? ": " + count : "");
     }
 

@@ -206,7 +206,7 @@ final class LinkMonitor {
 
         void tick(LinkReport report) {
             if (attempt != null && ++attempt.ticks >= ATTEMPT_TICKS) {
-                onFailure("no answer");
+                onFailure("no connection in time");
             }
             if (++downTicks >= SILENT_TICKS) {
                 LinkFailure known = failure;

@@ -57,8 +57,7 @@ public record CutRules(
             return Optional.of("a producer has written to it with acks=0, and would lose records");
         }
         if (followers().noneMatch(this::hasAcknowledged)) {
-            return Optional.of(
-                    "only this broker has records that were written with acks=0 or 1, or before it became the leader");
+            return Optional.of("only this broker has records that may have been written with acks=0 or 1");
         }
         if (!links.isCutOff(leader.leaderId())) {
             return Optional.of("only one broker reports that it cannot reach this one");

@@ -55,7 +55,8 @@ final class MetadataStep implements Step {
             }
             return Finding.fail(
                     server + " did not return the cluster's metadata: " + e.getMessage(),
-                    "The broker may be starting or stopping, or hang: look into its log (logs/server.log).");
+                    "The broker may be starting or stopping, or hang: look into its log (logs/server.log).",
+                    "If it has started, check that the controller can reach its advertised.listeners.");
         }
         Finding finding = judge(examination.metadata());
         List<String> advice = new ArrayList<>(finding.advice());

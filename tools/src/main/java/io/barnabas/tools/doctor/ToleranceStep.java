@@ -155,7 +155,8 @@ final class ToleranceStep implements Step {
                 .toList();
         return impaired.isEmpty()
                 ? Finding.warn(text)
-                : Finding.fail(text, "Too few are left, so writes with acks=all fail already: " + some(impaired));
+                : Finding.fail(
+                        text, "Too few replicas are in sync, so writes with acks=all fail already: " + some(impaired));
     }
 
     private static String some(List<String> names) {

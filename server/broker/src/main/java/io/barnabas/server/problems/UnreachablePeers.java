@@ -64,7 +64,7 @@ public final class UnreachablePeers {
                 .setTitle(ReportedProblem.BROKEN_LINKS)
                 .setCount(all.size())
                 .setExamples(all.stream().limit(MAX_EXAMPLES).map(this::example).toList())
-                .setAdvice("Replication can stop, and a broker's metadata can be outdated. If both brokers run, check"
+                .setAdvice("This can cause the other problems. Repair it before you stop a broker. If both run, check"
                         + " firewalls, routes and switch ports between them, and advertised.listeners. For an unknown"
                         + " host, check DNS. For a failed handshake or login, check the certificates and credentials of"
                         + " both. See \"Brokers cannot connect to each other\" in docs/troubleshooting.md.");

@@ -180,7 +180,7 @@ class CutOffLeaderTest {
     void shouldKeepUncommittedRecordsOfAnEarlierLeader() {
         broker.manager.becomeLeaderOrFollower(ReplicaFixture.leaderAndIsr(1, 0, 2, ALL, 0), (short) 7);
 
-        assertKept(ISOLATED, "before it became the leader");
+        assertKept(ISOLATED, "only this broker has records");
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.ReportedProblem;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
@@ -130,7 +131,10 @@ public final class OverviewPage implements Page {
                         group -> user.maySee(AclOperation.DESCRIBE, ResourceType.GROUP, group)),
                 group -> groups.describe(List.of(group)).values().stream().anyMatch(GroupDescription::isShareGroup),
                 commands));
-        problems.sort(Comparator.comparing(Problem::isSevere).reversed());
+        // Broken links cause other problems, whose advice would mislead.
+        problems.sort(Comparator.comparing(Problem::isSevere)
+                .thenComparing(problem -> problem.title().startsWith(ReportedProblem.BROKEN_LINKS))
+                .reversed());
         return problems;
     }
 

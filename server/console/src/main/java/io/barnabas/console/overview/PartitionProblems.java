@@ -109,9 +109,10 @@ final class PartitionProblems {
             problems.add(new Problem(
                     true,
                     "Broker " + failure.leader() + " does not answer this broker",
-                    "It leads " + names(failure.partitions(), count) + ". If it hangs, stop it, so that other replicas"
-                            + " take over. If only the link between the two is broken, let it run. This page lacks its"
-                            + " problems, and may be outdated. This command asks all brokers directly:",
+                    "It leads " + names(failure.partitions(), count)
+                            + ". If links to it are reported as broken, let it run."
+                            + " Otherwise it may hang: stop it, so that other in-sync replicas take over. Its own"
+                            + " problems are not shown here. This command asks all brokers directly:",
                     commands.of("kafka-doctor", "--zookeeper HOST:PORT")));
             return;
         }

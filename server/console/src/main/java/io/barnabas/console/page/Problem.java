@@ -20,7 +20,7 @@ public record Problem(boolean isSevere, String title, String explanation, String
     public static Problem of(ReportedProblem problem, Commands commands, Predicate<String> isVisible) {
         String connection = commands.server() + (commands.isSecured() ? " --command-config client.properties" : "");
         return new Problem(
-                problem.isOutage(),
+                problem.isOutage() || problem.kind().equals(ReportedProblem.BROKEN_LINKS),
                 problem.title(),
                 String.join(" ", problem.lines(isVisible)),
                 String.join("\n", problem.commands(connection)));
