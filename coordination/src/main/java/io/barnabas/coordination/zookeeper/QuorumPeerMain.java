@@ -111,7 +111,7 @@ public final class QuorumPeerMain {
                         config.getPurgeInterval())
                 .start();
         if (config.isDistributed()) {
-            new org.apache.zookeeper.server.quorum.QuorumPeerMain().runFromConfig(config);
+            new EmptyServerElection.Launcher().runFromConfig(config);
         } else {
             ServerConfig standalone = new ServerConfig();
             standalone.readFrom(config);

@@ -175,6 +175,34 @@ class ChartInKubernetesIT {
     }
 
     @Test
+    void shouldKeepZooKeepersDataWhenTwoOfItsVolumesAreLost() {
+        // Given
+        loadImage();
+        kafka.install("broker.replicas=1,broker.replicationFactor=1");
+        kafka.createTopic(TOPIC, 1);
+
+        // When the two empty servers start before the survivor
+        kubernetes.kubectl("scale", "statefulset/kafka-zookeeper", "--replicas=0");
+        Await.until("ZooKeeper has stopped", Kubernetes.LIMIT, () -> {
+            Await.backOff(1000);
+            return kafka.pods("zookeeper", ".metadata.name").isEmpty();
+        });
+        kubernetes.kubectl("delete", "pvc", "data-kafka-zookeeper-0", "data-kafka-zookeeper-1");
+        kubernetes.kubectl("scale", "statefulset/kafka-zookeeper", "--replicas=2");
+        kubernetes.kubectl("wait", "pod", "kafka-zookeeper-1", "--for=create", TIMEOUT);
+        kubernetes.kubectl("wait", "pod", "kafka-zookeeper-1", "--for=jsonpath={.status.phase}=Running", TIMEOUT);
+        try (RunningProcess log = kubernetes.launch("kubectl", "logs", "--follow", "kafka-zookeeper-1")) {
+            log.awaitLine("or for the servers [3]", Kubernetes.LIMIT);
+        }
+        kubernetes.kubectl("scale", "statefulset/kafka-zookeeper", "--replicas=3");
+        kafka.awaitReady();
+
+        // Then
+        String list = "exec kafka-zookeeper-0 -- zookeeper-shell.sh 127.0.0.1:2181 ls /brokers/topics";
+        assertContains(TOPIC, kubernetes.kubectl(list.split(" ")));
+    }
+
+    @Test
     void shouldServeOnlyUsersWithPermissionsThroughANodePort() throws Exception {
         // Given
         loadImage();

@@ -130,6 +130,14 @@ class ChartValuesIT {
     }
 
     @Test
+    void shouldProtectTheLastCopyOfZooKeepersDataAlikeInInstallAndUpgrade() {
+        String install = render("{}");
+
+        assertTrue(install.contains(" barnabas.protectLastCopy=true\n"), install);
+        assertEquals(install, output(helm("{}", "template", "kafka", "--is-upgrade")));
+    }
+
+    @Test
     void shouldRunNoZooKeeperBesideAnExternalOne() {
         String manifests = render("{zookeeper: {external: {connect: 'a:2181/kafka'}}}");
 

@@ -29,6 +29,27 @@ class ComposeIT {
     }
 
     @Test
+    void shouldKeepZooKeepersDataWhenTwoOfItsVolumesAreLost() {
+        // Given: a write without the third server is certainly on the first.
+        String start = THREE + "up --wait zookeeper-1 zookeeper-2 zookeeper-3";
+        String shell = THREE + "exec -T zookeeper-2 zookeeper-shell.sh 127.0.0.1:2181 ";
+        docker.shell(start);
+        docker.shell(THREE + "stop zookeeper-3");
+        docker.await(shell + "create /kept 2>&1", "already exists");
+
+        // When the two empty servers start before the survivor
+        docker.shell(THREE + "down");
+        docker.shell("docker volume rm barnabas-cluster_zookeeper-2 barnabas-cluster_zookeeper-3");
+        docker.shell(THREE + "up --detach zookeeper-2 zookeeper-3");
+        docker.await(THREE + "logs zookeeper-3", "or for the servers [1]");
+        docker.shell(start);
+
+        // Then
+        String znodes = docker.shell(shell + "ls /");
+        assertTrue(znodes.contains("[kept, zookeeper]"), znodes);
+    }
+
+    @Test
     void shouldKeepARecordWithItsSchemaAndShowBothInTheConsole() {
         // Given
         String avro =

@@ -98,6 +98,13 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
         return started(ensemble);
     }
 
+    /** Returns servers on loopback with further settings. None runs before {@link #launch(int)}. */
+    public static ZooKeeperEnsemble stopped(Path work, int servers, String... settings) {
+        ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(work, Collections.nCopies(servers, Place.LOOPBACK));
+        ensemble.settings = List.of(settings);
+        return ensemble;
+    }
+
     /** Starts the server that a release of Apache Kafka contains. */
     public static ZooKeeperEnsemble ofApache(Path work, String release) {
         return ofOther(work, file -> ApacheKafka.java("zookeeper", work, List.of(), release, APACHES_MAIN, file));
@@ -159,6 +166,11 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
 
     public int size() {
         return members.size();
+    }
+
+    /** Starts a server, and does not wait for it. */
+    public void launch(int id) {
+        launch(member(id));
     }
 
     private void launch(Member member) {
@@ -241,6 +253,10 @@ public final class ZooKeeperEnsemble implements AutoCloseable {
                 .map(member -> member.id)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no ZooKeeper server leads\n" + transcript()));
+    }
+
+    public boolean serves(int id) {
+        return !member(id).mode().isEmpty();
     }
 
     /** SIGKILL. */
