@@ -1,9 +1,22 @@
 # README.md is the guide. "image" and "secret" are required.
 
-# The image that you have built and pushed, with a tag or a digest. Brokers and ZooKeeper use the same one.
+# The image that you have built and pushed, with a tag or a digest. broker.image and zookeeper.image override it.
 image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
+
+# For all objects and pods, but not for the claims of volumes.
+commonLabels: {}
+commonAnnotations: {}
+
+# The brokers' account, such as for a cloud identity.
+serviceAccount:
+  create: false
+  # Empty for RELEASE-broker if the chart creates it, and otherwise for the default account.
+  name: ""
+  annotations: {}
+  # The servers never call Kubernetes.
+  automountServiceAccountToken: false
 
 # The name of your Secret with the keys zookeeper-password and admin-password. The chart never creates or deletes a Secret.
 secret: ""
@@ -41,7 +54,7 @@ broker:
   settings: {}
   heap: 1g
   javaOptions: ""
-  # There is no limit, because the page cache counts towards it.
+  # There is no limit, because the page cache counts towards it. A limit must be at least twice the heap.
   resources:
     requests: {cpu: 500m, memory: 2Gi}
   storage:
@@ -50,6 +63,19 @@ broker:
     className: ""
   nodeSelector: {}
   tolerations: []
+  priorityClassName: ""
+  podLabels: {}
+  podAnnotations: {}
+  # Entries of the container's "env". They do not become settings.
+  extraEnvVars: []
+  # The names of a ConfigMap and of a Secret whose keys become variables.
+  extraEnvVarsCM: ""
+  extraEnvVarsSecret: ""
+  extraVolumes: []
+  extraVolumeMounts: []
+  image: ""
+  # With {rollingUpdate: {partition: N}}, an upgrade restarts only the pods whose number is at least N.
+  updateStrategy: {}
 
 zookeeper:
   # 1, 3 or 5. It cannot change later.
@@ -68,6 +94,18 @@ zookeeper:
     className: ""
   nodeSelector: {}
   tolerations: []
+  # These mean the same as for the brokers.
+  serviceAccount: {create: false, name: "", annotations: {}, automountServiceAccountToken: false}
+  priorityClassName: ""
+  podLabels: {}
+  podAnnotations: {}
+  extraEnvVars: []
+  extraEnvVarsCM: ""
+  extraEnvVarsSecret: ""
+  extraVolumes: []
+  extraVolumeMounts: []
+  image: ""
+  updateStrategy: {}
 
 # No node gets two brokers, or two ZooKeeper servers. With false, that is only preferred.
 onePodPerNode: true

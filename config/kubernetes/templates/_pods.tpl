@@ -12,10 +12,40 @@ app.kubernetes.io/instance: {{ (first .).Release.Name | quote }}
 app.kubernetes.io/component: {{ last . }}
 {{- end }}
 
-{{- define "barnabas.metadata" -}}
-name: {{ (first .).Release.Name }}-{{ last . }}
+{{/*
+The labels and annotations of an object or a pod. It takes (list $ OWN ROLE), where OWN may have further "labels" and "annotations".
+Selectors and claim templates must not get the user's, because Kubernetes lets nobody change those.
+*/}}
+{{- define "barnabas.labelsAndAnnotations" }}
+{{- $values := (first .).Values }}
+{{- $own := index . 1 -}}
+labels: {{ mergeOverwrite (dict) ($values.commonLabels | default dict) ($own.labels | default dict) (include "barnabas.labels" . | fromYaml) | toJson }}
+{{- with mergeOverwrite (dict) ($values.commonAnnotations | default dict) ($own.annotations | default dict) }}
+annotations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* It takes (list $ ROLE) or (list $ OWN ROLE), where OWN may also have a "name". */}}
+{{- define "barnabas.metadata" }}
+{{- $own := eq (len .) 3 | ternary (index . 1) (dict) -}}
+name: {{ $own.name | default (printf "%s-%s" (first .).Release.Name (last .)) | quote }}
 namespace: {{ (first .).Release.Namespace | quote }}
-labels: {{- include "barnabas.labels" . | nindent 2 }}
+{{ include "barnabas.labelsAndAnnotations" (list (first .) $own (last .)) }}
+{{- end }}
+
+{{- define "barnabas.podMetadata" }}
+{{- $own := get (first .).Values (last .) | default (first .).Values.broker }}
+{{- include "barnabas.labelsAndAnnotations" (list (first .) (dict "labels" $own.podLabels "annotations" $own.podAnnotations) (last .)) }}
+{{- end }}
+
+{{/* It takes (list $ VALUES ROLE). */}}
+{{- define "barnabas.serviceAccount" }}
+{{- if (index . 1 | default dict).create }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {{- include "barnabas.metadata" . | nindent 2 }}
+{{- end }}
 {{- end }}
 
 {{/*
@@ -26,8 +56,18 @@ Script and settings are in the pod, not in a ConfigMap: a change restarts the po
 {{- $ := first . }}
 {{- $role := last . }}
 {{- $own := get $.Values $role | default $.Values.broker }}
-{{- $tls := and $.Values.tls.secret (ne $role "zookeeper") -}}
-automountServiceAccountToken: false
+{{- $tls := and $.Values.tls.secret (ne $role "zookeeper") }}
+{{- /* The hook runs before an upgrade creates anything. So it gets no account of the chart, and none of the user's variables and volumes. */}}
+{{- $hook := eq $role "drain-check" }}
+{{- $extras := $hook | ternary (dict) $own }}
+{{- $account := (eq $role "zookeeper" | ternary $own $.Values).serviceAccount | default dict }}
+{{- if and $hook $account.create }}{{ $account = dict }}{{ end -}}
+automountServiceAccountToken: {{ $account.automountServiceAccountToken | default false }}
+{{- /* Without a name, Kubernetes would keep the account of the last revision. */}}
+serviceAccountName: {{ $account.name | default (empty $account.create | ternary "default" (printf "%s-%s" $.Release.Name $role)) | quote }}
+{{- with $own.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
 enableServiceLinks: false
 imagePullSecrets: {{ toJson $.Values.imagePullSecrets }}
 nodeSelector: {{ toJson $own.nodeSelector }}
@@ -48,9 +88,12 @@ volumes:
   {{- if $tls }}
   - {name: tls, secret: {secretName: {{ quote $.Values.tls.secret }}}}
   {{- end }}
+  {{- range $extras.extraVolumes }}
+  - {{ toJson . }}
+  {{- end }}
 containers:
   - name: {{ $role }}
-    image: {{ quote $.Values.image }}
+    image: {{ $own.image | default $.Values.image | quote }}
     imagePullPolicy: {{ $.Values.imagePullPolicy }}
     command: [bash, -c, {{ $.Files.Get "pod.bash" | quote }}, pod.bash, {{ $role }}]
     terminationMessagePolicy: FallbackToLogsOnError
@@ -64,17 +107,32 @@ containers:
       {{- if $tls }}
       - {name: tls, mountPath: /mnt/tls}
       {{- end }}
-      {{- if ne $role "drain-check" }}
+      {{- if not $hook }}
       - {name: data, mountPath: /var/lib/kafka/data}
       {{- end }}
-    {{- if eq $role "drain-check" }}
+      {{- range $extras.extraVolumeMounts }}
+      - {{ toJson . }}
+      {{- end }}
+    {{- if $hook }}
     resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {cpu: 1, memory: 512Mi}}
     {{- else }}
     resources: {{ toJson $own.resources }}
     {{- end }}
+    {{- if or $extras.extraEnvVarsCM $extras.extraEnvVarsSecret }}
+    envFrom:
+      {{- with $extras.extraEnvVarsCM }}
+      - configMapRef: {name: {{ quote . }}}
+      {{- end }}
+      {{- with $extras.extraEnvVarsSecret }}
+      - secretRef: {name: {{ quote . }}}
+      {{- end }}
+    {{- end }}
     env:
+      {{- range $extras.extraEnvVars }}
+      - {{ toJson . }}
+      {{- end }}
       - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-      {{- if ne $role "drain-check" }}
+      {{- if not $hook }}
       - {name: HEAP, value: {{ $own.heap }}}
       - {name: JAVA_OPTIONS, value: {{ $own.javaOptions | default "" | quote }}}
       - {name: KAFKA_OPTS, value: -Djava.security.auth.login.config=/run/barnabas/jaas.conf -Dzookeeper.sasl.client.canonicalize.hostname=false}
@@ -91,6 +149,9 @@ selector: {{ $selector }}
 # After an outage all pods start together, because none gets ready alone. Updates still go one pod at a time.
 podManagementPolicy: Parallel
 minReadySeconds: 10
+{{- with $own.updateStrategy }}
+updateStrategy: {{ toJson . }}
+{{- end }}
 volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
@@ -107,8 +168,7 @@ volumeClaimTemplates:
       storageClassName: {{ quote . }}
       {{- end }}
 template:
-  metadata:
-    labels: {{- include "barnabas.labels" . | nindent 6 }}
+  metadata: {{- include "barnabas.podMetadata" . | nindent 4 }}
   spec:
     # A broker hands over its leaderships and flushes its logs. If it is killed before, it has to recover them.
     terminationGracePeriodSeconds: 300

@@ -4,8 +4,7 @@
 {{- $curl := "curl, --silent, --show-error, --fail-with-body, --insecure, --noproxy, '*', --max-time, '10'" -}}
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {{- include "barnabas.metadata" $brokers | nindent 2 }}
-  annotations: {barnabas/protocol: {{ include "barnabas.protocol" . }}}
+metadata: {{- include "barnabas.metadata" (list . (dict "annotations" (dict "barnabas/protocol" (include "barnabas.protocol" .))) "broker") | nindent 2 }}
 spec:
   serviceName: {{ quote .Release.Name }}
   {{- include "barnabas.servers" $brokers | nindent 2 }}
@@ -26,10 +25,7 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ quote .Release.Name }}
-  namespace: {{ quote .Release.Namespace }}
-  labels: {{- include "barnabas.labels" $brokers | nindent 4 }}
+metadata: {{- include "barnabas.metadata" (list . (dict "name" .Release.Name) "broker") | nindent 2 }}
 spec:
   clusterIP: None
   # The controller must reach a broker before it can get ready.
@@ -38,17 +34,15 @@ spec:
   ports: [{name: kafka, port: 9092}]
 ---
 {{ include "barnabas.budget" $brokers }}
+{{- include "barnabas.serviceAccount" (list . .Values.serviceAccount "broker") }}
 {{- $external := .Values.external }}
 {{- if $external.type }}
 {{- range $id := until (int .Values.broker.replicas) }}
 ---
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ $.Release.Name }}-external-{{ $id }}
-  namespace: {{ quote $.Release.Namespace }}
-  labels: {{- include "barnabas.labels" $brokers | nindent 4 }}
-  annotations: {{ toJson $external.annotations | replace "{id}" (toString $id) }}
+{{- $annotations := toJson $external.annotations | replace "{id}" (toString $id) | fromJson }}
+metadata: {{- include "barnabas.metadata" (list $ (dict "name" (printf "%s-external-%d" $.Release.Name $id) "annotations" $annotations) "broker") | nindent 2 }}
 spec:
   type: {{ $external.type }}
   # A broker can lead partitions before it has caught up.

@@ -46,14 +46,35 @@
   {{- end }}
 {{- end }}
 
+{{- $units := dict "" 1 "m" 1e-3 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 }}
 {{- range $role := list "broker" "zookeeper" }}
   {{- $own := get $.Values $role }}
   {{- $limit := dig "resources" "limits" "memory" "" $own | toString }}
-  {{- if regexMatch "^[0-9]+[MG]i?$" $limit }}
-    {{- $heapMb := mul (regexFind "[0-9]+" $own.heap) (hasSuffix "g" $own.heap | ternary 1024 1) }}
-    {{- if ge $heapMb (mul (regexFind "[0-9]+" $limit) (contains "G" $limit | ternary 1024 1)) }}
-      {{- fail (printf "%s.heap is %s, which does not fit into its memory limit of %s. Set the limit to twice the heap or more." $role $own.heap $limit) }}
+  {{- $unit := regexFind "[A-Za-z]*$" $limit }}
+  {{- $limitBytes := mulf (trimSuffix $unit $limit) (get $units $unit) }}
+  {{- $heapMb := mul (regexFind "[0-9]+" $own.heap) (hasSuffix "g" $own.heap | ternary 1024 1) }}
+  {{- if and $limitBytes (lt $limitBytes (mulf 2 $heapMb $units.Mi)) }}
+    {{- fail (printf "%s.heap is %s. With the JVM's other memory, that does not fit into its memory limit of %s. Set the limit to twice the heap, %dMi, or more." $role $own.heap $limit (mul 2 $heapMb)) }}
+  {{- end }}
+  {{- range $label, $_ := include "barnabas.labels" (list $ $role) | fromYaml }}
+    {{- if or (hasKey ($.Values.commonLabels | default dict) $label) (hasKey ($own.podLabels | default dict) $label) }}
+      {{- fail (printf "The chart finds its pods by the label %s. Remove it from commonLabels and %s.podLabels." $label $role) }}
     {{- end }}
+  {{- end }}
+  {{- range $own.extraEnvVars }}
+    {{- if regexMatch "^(POD|HEAP|JAVA_OPTIONS|PROTOCOL|ZOOKEEPER(_USER)?|FIRST_NODE_PORT|SERVERS|SETTINGS|LOG_DIR|EXTRA_ARGS|KAFKA_(HEAP_|LOG4J_)?OPTS|(KAFKA_CFG|ZOO)_.*)$" .name }}
+      {{- fail (printf "%s in %s.extraEnvVars would have no effect. Use %[2]s.heap, %[2]s.javaOptions or broker.settings." .name $role) }}
+    {{- end }}
+  {{- end }}
+  {{- range $own.extraVolumes }}
+    {{- if has .name (list "data" "run" "secret" "tls" "tmp") }}
+      {{- fail (printf "The chart has a volume %s of its own. Choose another name in %s.extraVolumes." .name $role) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- range list .Values.serviceAccount $zookeeper.serviceAccount | compact }}
+  {{- if and .annotations (not .create) }}
+    {{- fail "serviceAccount.annotations has no effect without serviceAccount.create=true. Set that, or annotate your own account." }}
   {{- end }}
 {{- end }}
 

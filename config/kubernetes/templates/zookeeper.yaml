@@ -58,6 +58,7 @@ spec:
   ports: [{name: zookeeper, port: 2181}]
 ---
 {{ include "barnabas.budget" $servers }}
+{{- include "barnabas.serviceAccount" (list . .Values.zookeeper.serviceAccount "zookeeper") }}
 ---
 # Not every network enforces this, so ZooKeeper also requires a login on each of these ports but that of the metrics.
 apiVersion: networking.k8s.io/v1

@@ -203,6 +203,37 @@ class ChartInKubernetesIT {
     }
 
     @Test
+    void shouldGiveTheBrokersAnIdentityWithoutARestartOfZooKeeper() {
+        // Given
+        loadImage();
+        kafka.install(ONE_BROKER, "commonLabels.team=shop");
+        List<String> zooKeeper = kafka.pods("zookeeper", ".metadata.uid");
+        kubernetes.kubectl("create", "priorityclass", "high", "--value=7");
+        kubernetes.kubectl("create", "secret", "generic", "cloud", "--from-literal=REGION=north");
+
+        // When
+        kafka.upgrade(
+                "serviceAccount.create=true",
+                "broker.image=docker.io/library/barnabas:broker",
+                "broker.priorityClassName=high",
+                "broker.podLabels.team=data",
+                "broker.extraEnvVarsSecret=cloud",
+                "broker.extraEnvVars[0].name=TOKEN,broker.extraEnvVars[0].value=/mnt/cloud/token",
+                "broker.extraVolumes[0].name=cloud",
+                "broker.extraVolumes[0].projected.sources[0].serviceAccountToken.path=token",
+                "broker.extraVolumeMounts[0].name=cloud,broker.extraVolumeMounts[0].mountPath=/mnt/cloud");
+
+        // Then
+        assertEquals(List.of("kafka-broker"), kafka.pods("broker", ".spec.serviceAccountName"));
+        assertEquals(List.of("7"), kafka.pods("broker", ".spec.priority"));
+        assertEquals(List.of("data", "shop"), allPods(".metadata.labels.team"));
+        assertEquals(
+                "north",
+                kubernetes.kubectl("exec", "kafka-broker-0", "--", "sh", "-c", "grep -q . $TOKEN && echo $REGION"));
+        assertEquals(zooKeeper, kafka.pods("zookeeper", ".metadata.uid"));
+    }
+
+    @Test
     void shouldServeOnlyUsersWithPermissionsThroughANodePort() throws Exception {
         // Given
         loadImage();

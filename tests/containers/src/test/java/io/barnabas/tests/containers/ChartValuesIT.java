@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,8 @@ class ChartValuesIT {
                 "{broker: {replicas: 1, replicationFactor: 1}, zookeeper: {replicas: 1}, onePodPerNode: false}",
                 "{secret: '', sasl: {enabled: false}, zookeeper: {external: {connect: 'a:2181,b:2181/kafka'}}}",
                 "{tls: {secret: t}, metrics: {enabled: true}, external: {type: LoadBalancer, host: 'k{id}.example.com'}}",
+                "{broker: {resources: {limits: {memory: 2147483648}}}, zookeeper: {resources: {limits: {memory: 1.1G}}}}",
+                "{commonLabels: null, commonAnnotations: null, serviceAccount: null, broker: {podLabels: null, extraEnvVars: null}}",
                 "{podSecurityContext: null, broker: {resources: null}, zookeeper: {resources: {limits: {memory: 1Gi}}}}"
             })
     void shouldPassTheLinter(String values) {
@@ -65,6 +69,16 @@ class ChartValuesIT {
             {zookeeper: {external: {user: kafka}}}                             | without zookeeper.external.connect
             {broker: {heap: 1Gi}}                                              | heap
             {broker: {heap: 2g, resources: {limits: {memory: 2048Mi}}}}        | does not fit into its memory limit
+            {broker: {resources: {limits: {memory: 1100Mi}}}}                  | twice the heap, 2048Mi
+            {broker: {resources: {limits: {memory: 1.5Gi}}}}                   | twice the heap, 2048Mi
+            {broker: {resources: {limits: {memory: 2G}}}}                      | twice the heap, 2048Mi
+            {zookeeper: {resources: {limits: {memory: 1073741823}}}}           | twice the heap, 1024Mi
+            {commonLabels: {app.kubernetes.io/name: a}}                        | finds its pods by the label
+            {zookeeper: {podLabels: {app.kubernetes.io/component: a}}}         | finds its pods by the label
+            {broker: {extraEnvVars: [{name: KAFKA_OPTS, value: a}]}}           | broker.javaOptions
+            {broker: {extraEnvVars: [{name: KAFKA_CFG_SUPER_USERS, value: a}]}} | would have no effect
+            {broker: {extraVolumes: [{name: data, emptyDir: {}}]}}             | Choose another name
+            {serviceAccount: {name: own, annotations: {a: b}}}                 | without serviceAccount.create
             {broker: {replicas: 2}}                                            | broker.replicas is only 2
             {broker: {settings: {offsets.topic.replication.factor: 4}}}        | more than broker.replicas
             {broker: {settings: {min.insync.replicas: '4'}}}                   | more than broker.replicationFactor
@@ -102,6 +116,77 @@ class ChartValuesIT {
 
         // Then
         assertEquals(three.replaceFirst("replicas: 3", "replicas: 4"), four);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"broker, zookeeper", "zookeeper, broker"})
+    void shouldChangeOnlyThePodsOfOneRole(String role, String other) {
+        // Given
+        String values =
+                """
+                %s:
+                  image: own-image
+                  updateStrategy: {rollingUpdate: {partition: 2}}
+                  podLabels: {a: own-label}
+                  podAnnotations: {a: own-annotation}
+                  priorityClassName: own-priority
+                  extraEnvVars: [{name: A, value: own-variable}]
+                  extraEnvVarsCM: own-map
+                  extraEnvVarsSecret: own-secret
+                  extraVolumes: [{name: a, configMap: {name: own-volume}}]
+                  extraVolumeMounts: [{name: a, mountPath: /own-mount}]
+                """
+                        .formatted(role);
+
+        // When
+        String manifests = render(values);
+
+        // Then
+        String changed = object(manifests, "StatefulSet", role);
+        Pattern.compile("own-\\w+|rollingUpdate")
+                .matcher(values)
+                .results()
+                .forEach(value -> assertTrue(changed.contains(value.group()), value.group()));
+        assertEquals(object(render("{}"), "StatefulSet", other), object(manifests, "StatefulSet", other));
+    }
+
+    @Test
+    void shouldGiveTheCloudIdentityOnlyToTheBrokers() {
+        String manifests = render("{serviceAccount: {create: true, annotations: {role: s3}}}");
+
+        assertTrue(object(manifests, "ServiceAccount", "broker").contains("role: s3"), manifests);
+        assertTrue(object(manifests, "StatefulSet", "broker").contains("serviceAccountName: \"kafka-broker\""));
+        assertTrue(object(manifests, "StatefulSet", "zookeeper").contains("serviceAccountName: \"default\""));
+        assertTrue(object(manifests, "Job", "drain-check").contains("serviceAccountName: \"default\""));
+    }
+
+    @Test
+    void shouldUseAnAccountThatExists() {
+        String manifests = render("{zookeeper: {serviceAccount: {name: own}}}");
+
+        assertTrue(object(manifests, "StatefulSet", "zookeeper").contains("serviceAccountName: \"own\""), manifests);
+        assertFalse(manifests.contains("kind: ServiceAccount"), manifests);
+    }
+
+    @Test
+    void shouldLabelAndAnnotateEachObjectAndPodButNoSelectorOrClaim() {
+        // When
+        String manifests = render(
+                """
+                commonLabels: {a: own-label}
+                commonAnnotations: {a: own-annotation}
+                serviceAccount: {create: true}
+                external: {type: NodePort, host: a, insecure: true, annotations: {dns: 'broker-{id}'}}
+                """);
+
+        // Then
+        for (String object : manifests.split("\n---\n", -1)) {
+            for (String value : List.of("own-label", "own-annotation")) {
+                long count = object.lines().filter(line -> line.contains(value)).count();
+                assertEquals(object.contains(" template:") ? 2 : 1, count, object);
+            }
+        }
+        assertTrue(object(manifests, "Service", "external-1").contains("dns: broker-1"), manifests);
     }
 
     @Test
@@ -151,6 +236,13 @@ class ChartValuesIT {
         objects.removeIf(object -> !object.contains("kind: StatefulSet"));
         assertEquals(2, objects.size());
         return String.join("\n", objects);
+    }
+
+    private static String object(String manifests, String kind, String name) {
+        return Stream.of(manifests.split("\n---\n"))
+                .filter(object -> object.contains("kind: " + kind + "\nmetadata:\n  name: \"kafka-" + name + "\""))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no " + kind + " " + name + " in\n" + manifests));
     }
 
     private String render(String values) {
