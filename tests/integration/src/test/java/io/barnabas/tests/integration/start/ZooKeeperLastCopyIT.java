@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three ZooKeeper servers lose disks. They have the setting of our chart and our compose file. */
+@Tag("thorough")
 class ZooKeeperLastCopyIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
