@@ -22,13 +22,15 @@ RUN mv /opt/barnabas-* /opt/barnabas \
  && chmod -R a+rX /opt/barnabas
 ENV KAFKA_HOME=/opt/barnabas
 EXPOSE 9092
-VOLUME /var/lib/kafka/data
+# Volumes for ZooKeeper's two folders would hide the data in a volume that the user mounts at their parent.
+VOLUME /var/lib/kafka/data /var/lib/zookeeper
 CMD ["/etc/confluent/docker/run"]
 
 # The official ZooKeeper image needs no variables, so the role has to come from the image.
 FROM broker AS zookeeper
 ENV BARNABAS_ROLE=zookeeper
 EXPOSE 2181 2888 3888
+# Compose passes the anonymous volumes of cp-zookeeper on only to an image with the same paths.
 VOLUME /var/lib/zookeeper/data /var/lib/zookeeper/log
 
 FROM broker AS schema-registry

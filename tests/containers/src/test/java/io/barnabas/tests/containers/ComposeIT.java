@@ -9,8 +9,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files in {@code config/compose}, used as their first lines say. */
+/** The files in {@code config/compose}, used as their first lines say, and files that were written for other images. */
 @Tag("containers")
 class ComposeIT {
     private static final String ONE = "docker-compose -f config/compose/one-broker.yaml ";
@@ -72,10 +74,11 @@ class ComposeIT {
     }
 
     @Test
-    void shouldServeWithoutABrokerAndAZooKeeperServerAndKeepItsData() {
+    void shouldServeWithoutABrokerAndAZooKeeperServerAndKeepItsDataInAnUpgrade() {
         // Given
         String brokers = "127.0.0.1:9092,127.0.0.1:9093,127.0.0.1:9094";
         String produce = " | kafka-console-producer.sh --bootstrap-server " + brokers + " --topic orders";
+        buildImageWithoutVolumes();
         docker.shell(THREE + "up --wait");
         docker.shell("seq 1 100" + produce);
 
@@ -84,6 +87,7 @@ class ComposeIT {
         docker.shell(THREE + "stop --timeout 120 zookeeper-3");
         docker.shell("seq 101 200" + produce);
         docker.shell(THREE + "down");
+        buildImage();
         docker.shell(THREE + "up --wait");
 
         // Then
@@ -106,6 +110,28 @@ class ComposeIT {
         List<String> ports = publishedPorts();
         assertEquals(6, ports.size(), ports::toString);
         assertTrue(ports.stream().allMatch(port -> port.startsWith("127.0.0.1:")), ports::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"confluent"})
+    void shouldKeepTheDataOfAFileForOtherImagesWhenItsContainersAreRecreated(String name) {
+        // Given
+        String compose = "docker-compose -f tests/containers/src/test/resources/compose/" + name + ".yaml ";
+        docker.shell(compose + "up --wait");
+        docker.shell("echo one | kafka-console-producer.sh --bootstrap-server 127.0.0.1:9092 --topic orders");
+
+        // When
+        docker.shell(compose + "stop --timeout 120");
+        docker.shell(compose + "up --wait --force-recreate");
+
+        // Then
+        assertEquals(List.of("one"), docker.consume("127.0.0.1:9092", "orders", 1));
+    }
+
+    /** Stands in for an earlier image. It writes all data to the volumes that the file names. */
+    private void buildImageWithoutVolumes() {
+        docker.shell("cp scripts/container/Dockerfile* $TMPDIR && sed -i /^VOLUME/d $TMPDIR/Dockerfile"
+                + " && docker build --network=host --tag barnabas --file $TMPDIR/Dockerfile .");
     }
 
     private List<String> publishedPorts() {

@@ -1,9 +1,12 @@
 package io.barnabas.tests.containers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.tests.integration.RunningProcess;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +39,16 @@ class LauncherIT {
         assertEquals(
                 String.join(" ", server, server, folder, "7:7"),
                 exec("cd /bitnami/zookeeper/data; stat -c %u:%g version-2/snapshot.0 myid . lost+found | xargs"));
+    }
+
+    @Test
+    void shouldNotStartZooKeeperOnTopOfAVolumeThatItHides() {
+        // When
+        RunningProcess container = docker.run("broker", "--volume=/var/lib", "-eZOO_MY_ID=1");
+
+        // Then
+        assertEquals(1, container.awaitExit(Engine.LIMIT));
+        assertTrue(container.said("Mount only its folder zookeeper, at /var/lib/zookeeper"), container::transcript);
     }
 
     /** Runs a command line as root before each start of the server, as compose files do. */
