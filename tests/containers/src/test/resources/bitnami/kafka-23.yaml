@@ -96,14 +96,16 @@ spec:
       containers:
         - name: job
           image: $IMAGE
-          securityContext: {runAsUser: 1001, readOnlyRootFilesystem: true}
+          securityContext: {runAsUser: 1001}
           command:
             - bash
             - -ec
             - |
               wait-for-port --host=kafka-0.kafka-headless --state=inuse --timeout=600 9092
               . /opt/bitnami/scripts/libkafka.sh
-              add() { kafka_common_conf_set /tmp/client.properties "$@"; }
+              settings=/opt/bitnami/kafka/config/client.properties
+              touch $settings
+              add() { kafka_common_conf_set $settings "$@"; }
               add security.protocol SASL_SSL
               add ssl.truststore.type PEM
               add ssl.truststore.location /certificates/trusted.pem
@@ -111,10 +113,8 @@ spec:
               is_empty_value "" && add sasl.jaas.config \
                 'org.apache.kafka.common.security.scram.ScramLoginModule required username="app" password="app-secret";'
               /opt/bitnami/kafka/bin/kafka-topics.sh --bootstrap-server kafka-0.kafka-headless:9092 \
-                --command-config /tmp/client.properties --create --topic orders
+                --command-config $settings --create --topic orders
           volumeMounts:
-            - {name: tmp, mountPath: /tmp}
             - {name: certificates, mountPath: /certificates}
       volumes:
         - {name: certificates, secret: {secretName: certificates}}
-        - {name: tmp, emptyDir: {}}

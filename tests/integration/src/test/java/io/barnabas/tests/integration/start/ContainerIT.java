@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -176,5 +177,6 @@ class ContainerIT {
             assertTrue(Files.isExecutable(root.resolve(script)), script);
         }
         assertTrue(Files.isDirectory(root.resolve("var/lib/kafka/data")));
+        assertTrue(Files.getPosixFilePermissions(home.resolve("config")).contains(PosixFilePermission.GROUP_WRITE));
     }
 }
