@@ -19,6 +19,7 @@ final class BitnamiSecurity {
     private final Variables variables;
     private final Map<String, String> settings;
     private final Map<String, String> scramUsers = new TreeMap<>();
+    private String kafkaClientSection = "";
 
     /** @param settings the broker's settings, which are completed */
     BitnamiSecurity(Container container, Variables variables, Map<String, String> settings) {
@@ -39,7 +40,7 @@ final class BitnamiSecurity {
         return container.path(places.get(container.has(places.get(1)) ? 1 : 0));
     }
 
-    void add() {
+    void add() throws IOException {
         for (Listener listener : listeners()) {
             if (listener.usesTls()) {
                 addCertificates(listener);
@@ -55,7 +56,7 @@ final class BitnamiSecurity {
     }
 
     /** Adds what is not in a mounted server.properties: users in ZooKeeper, and the way to ZooKeeper. */
-    void addToFile() {
+    void addToFile() throws IOException {
         if (listeners().stream().anyMatch(Listener::usesSasl)
                 && variables.isOn("KAFKA_ZOOKEEPER_BOOTSTRAP_SCRAM_USERS", false)) {
             scramUsers.putAll(Jaas.users(variables, "KAFKA_CLIENT", "user"));
@@ -93,7 +94,7 @@ final class BitnamiSecurity {
         return container.has(onVolume) ? container.path(onVolume).toString() : value;
     }
 
-    private void finish() {
+    private void finish() throws IOException {
         settings.replaceAll((name, value) -> original(value));
         if (!variables.isOn("ALLOW_PLAINTEXT_LISTENER", true)
                 && listeners().stream().noneMatch(Listener::isProtected)) {
@@ -113,6 +114,11 @@ final class BitnamiSecurity {
             addZooKeeperTls();
         }
         addZooKeeperLogin(protocol);
+        if (Jaas.expectsGeneratedFile(container, variables)) {
+            Path ofServer = container.written(Jaas.FILE);
+            Jaas.writeForCommands(
+                    container, kafkaClientSection + (Files.exists(ofServer) ? Files.readString(ofServer) : ""));
+        }
     }
 
     private void addLogins(Listener listener, String mechanism) {
@@ -124,6 +130,13 @@ final class BitnamiSecurity {
             return;
         }
         Map<String, String> users = Jaas.users(variables, "KAFKA_CLIENT", "user");
+        String module = MODULES + (scram ? "scram.ScramLoginModule" : "plain.PlainLoginModule") + " required";
+        // Commands log in with PLAIN if it is enabled.
+        if ((!scram || kafkaClientSection.isEmpty()) && !users.isEmpty() && !Jaas.hasUsersFile(container, variables)) {
+            String first = users.keySet().iterator().next();
+            kafkaClientSection =
+                    "KafkaClient {\n  " + module + "\n  " + Jaas.login(first, users.get(first)) + ";\n};\n";
+        }
         String options = "";
         boolean betweenBrokers = listener.name().equalsIgnoreCase(interBrokerListener());
         // The generated file had one list of users for all listeners.
@@ -143,10 +156,7 @@ final class BitnamiSecurity {
             throw noDefault("KAFKA_CLIENT_PASSWORDS", listener);
         }
         if (needsSetting) {
-            String entry = scram
-                    ? "scram.ScramLoginModule required" + options
-                    : "plain.PlainLoginModule required" + options + Jaas.accounts(users, " ");
-            settings.put(key, Container.escaped(MODULES + entry + ";"));
+            settings.put(key, Container.escaped(module + options + (scram ? "" : Jaas.accounts(users, " ")) + ";"));
         }
     }
 

@@ -133,7 +133,7 @@ final class BrokerSettings {
         new BitnamiSecurity(container, variables, settings).addToFile();
     }
 
-    private void readVariables() {
+    private void readVariables() throws IOException {
         for (String prefix : List.of("KAFKA_", "KAFKA_CFG_")) {
             variables
                     .properties(prefix, NO_SETTING)

@@ -27,7 +27,8 @@ public final class ConfigureContainer {
             "schema-registry.properties",
             "connect.properties",
             SCRAM_USERS,
-            Jaas.FILE);
+            Jaas.FILE,
+            Jaas.COMMANDS_FILE);
 
     private static final Pattern NO_SETTING = Pattern.compile("(.*_)?OPTS|(JMX|LOG4J)_.*");
 

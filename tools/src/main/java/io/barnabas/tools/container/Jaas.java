@@ -2,7 +2,9 @@ package io.barnabas.tools.container;
 
 import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.tools.TerseException;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,6 +14,9 @@ final class Jaas {
     /** The file that {@code scripts/container/run} passes to the JVM. Its name must not be that of a mounted file. */
     static final String FILE = "barnabas_jaas.conf";
 
+    /** The logins for commands that are run in the container. The server does not read this file. */
+    static final String COMMANDS_FILE = "barnabas_commands_jaas.conf";
+
     private static final String OPTION = "-D" + JaasConfig.FILE_PROPERTY;
     private static final String BITNAMI_FILE = "/opt/bitnami/kafka/config/kafka_jaas.conf";
     private static final String LIST = "[;,\\s]+";
@@ -20,10 +25,28 @@ final class Jaas {
 
     /**
      * Whether an option names a JAAS file that Bitnami's image would generate, as its charts up to 23 do. The start script removes
-     * that option.
+     * that option for the server.
      */
     static boolean expectsGeneratedFile(Container container, Variables variables) {
         return variables.hasJvmOption(OPTION + "=" + BITNAMI_FILE) && !container.has(BITNAMI_FILE);
+    }
+
+    /**
+     * Writes the logins for commands, and links Bitnami's path to them. Each start first deletes the link's target, so the link never
+     * counts as a file of the user.
+     */
+    static void writeForCommands(Container container, String sections) {
+        container.write(COMMANDS_FILE, sections);
+        Path link = container.path(BITNAMI_FILE);
+        Path file = container.written(COMMANDS_FILE);
+        try {
+            if (!Files.exists(link)) {
+                Files.createSymbolicLink(link, file);
+            }
+        } catch (IOException e) {
+            container.say(
+                    link + " cannot be written. Run commands in this container with KAFKA_OPTS=" + OPTION + "=" + file);
+        }
     }
 
     /** Whether the JVM gets a JAAS file of the user. The JVM reads only one, and the user's option comes last. */

@@ -40,6 +40,9 @@ class ConfigureContainerTest {
     private static final String EXPECTED = "--- ";
     private static final String CHARTS_FILE = "/opt/bitnami/kafka/config/server.properties";
     private static final String VOLUMES_FILE = "/bitnami/kafka/config/server.properties";
+    private static final String CHARTS_JAAS = "/opt/bitnami/kafka/config/kafka_jaas.conf";
+    private static final String CHART_WITH_SASL = "KAFKA_OPTS=-Djava.security.auth.login.config=" + CHARTS_JAAS
+            + " KAFKA_CFG_ZOOKEEPER_CONNECT=zk:2181 KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://:9092 KAFKA_CLIENT_USERS=zoe,ann";
 
     @TempDir
     Path folder;
@@ -470,6 +473,33 @@ class ConfigureContainerTest {
                 + " ZOOKEEPER_SESSION_REQUIRE_CLIENT_SASL_AUTH=false"));
 
         assertTrue(written().contains("sessionRequireClientSASLAuth=false\n"), written());
+    }
+
+    @Test
+    void shouldNotTakeTheLoginsForCommandsForAFileOfTheUserAfterARestart() throws IOException {
+        // Given
+        Path file = inContainer(CHARTS_JAAS);
+        Files.createDirectories(file.getParent());
+        configure(environment(CHART_WITH_SASL + " KAFKA_CLIENT_PASSWORDS=old,x"));
+
+        // When
+        configure(environment(CHART_WITH_SASL + " KAFKA_CLIENT_PASSWORDS=new,x"));
+
+        // Then
+        assertTrue(written().contains("user_zoe=\"new\""), written());
+        assertTrue(Files.readString(file).contains("username=\"zoe\" password=\"new\""), written());
+        assertFalse(Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {CHARTS_JAAS, "/bitnami/kafka/config/kafka_jaas.conf"})
+    void shouldGiveCommandsTheMountedLogins(String place) throws IOException {
+        Files.createDirectories(inContainer(CHARTS_JAAS).getParent());
+        mount(place, "mine");
+
+        configure(environment(CHART_WITH_SASL + " KAFKA_CLIENT_PASSWORDS=x,y"));
+
+        assertEquals("mine", Files.readString(inContainer(CHARTS_JAAS)));
     }
 
     private static Map<String, String> environment(String variables) {

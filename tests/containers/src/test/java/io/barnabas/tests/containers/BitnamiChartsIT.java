@@ -123,6 +123,14 @@ class BitnamiChartsIT {
                 .contains("orders-0"));
         String anonymous = shell("zookeeper-0", "zookeeper-shell localhost:2181 ls / 2>&1");
         assertTrue(anonymous.contains("failed to authenticate"), anonymous);
+        String znodes = shell("zookeeper-0", "zkCli.sh ls /kafka/brokers/topics 2>&1");
+        assertTrue(znodes.contains("orders"), znodes);
+        String topics = shell(
+                "kafka-0",
+                "kafka-topics.sh --bootstrap-server kafka-0.kafka-headless:9092 --list --command-config <(printf '%s\\n'"
+                        + " security.protocol=SASL_SSL sasl.mechanism=PLAIN ssl.truststore.type=PEM"
+                        + " ssl.truststore.location=/certificates/trusted.pem) 2>&1");
+        assertTrue(topics.contains("orders"), topics);
     }
 
     private void install(String set, String manifest, String image) throws IOException {

@@ -51,6 +51,37 @@ class LauncherIT {
         assertTrue(container.said("Mount only its folder zookeeper, at /var/lib/zookeeper"), container::transcript);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, PLAIN", "true, SCRAM-SHA-256"})
+    void shouldLogCommandsInAfterARestartInThePodsOfBitnamisOlderCharts(boolean readOnly, String mechanism) {
+        // Given
+        String pod = "docker run --detach --network=host --user=1001 --tmpfs=/tmp --read-only=" + readOnly;
+        docker.shell(pod + " --name=zookeeper -eZOO_ENABLE_AUTH=yes -eZOO_{SERVER_USERS,CLIENT_USER}=kafka"
+                + " -eZOO_{SERVER_PASSWORDS,CLIENT_PASSWORD}='a\"b\\c' " + image);
+        awaitZooKeeper("zookeeper");
+        docker.shell(pod + " --name=server -eKAFKA_CFG_ZOOKEEPER_CONNECT=127.0.0.1:2181"
+                + " -eKAFKA_OPTS=-Djava.security.auth.login.config=/opt/bitnami/kafka/config/kafka_jaas.conf"
+                + " -eKAFKA_ZOOKEEPER_{USER=kafka,PASSWORD='a\"b\\c'} -eKAFKA_CLIENT_{USERS=app,PASSWORDS=x}"
+                + " -eKAFKA_CFG_LISTENERS=SASL_PLAINTEXT://127.0.0.1:9092 -eKAFKA_INTER_BROKER_PASSWORD=y"
+                + " -eKAFKA_CFG_SECURITY_INTER_BROKER_PROTOCOL=SASL_PLAINTEXT"
+                + " -eKAFKA_CFG_SASL_{ENABLED_MECHANISMS,MECHANISM_INTER_BROKER_PROTOCOL}=" + mechanism + " " + image);
+        exec("wait-for-port --timeout=300 9092");
+
+        // When
+        docker.shell("docker restart -t 120 server");
+        exec("wait-for-port --timeout=300 9092");
+
+        // Then the commands work. With a read-only root, they need the variable that the log names.
+        String advice = readOnly ? docker.shell("docker logs server | grep -o 'KAFKA_OPTS=.*' | uniq") : "";
+        exec(advice + " kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --create --topic orders"
+                + " --command-config <(echo security.protocol=SASL_PLAINTEXT; echo sasl.mechanism=" + mechanism + ")");
+        String topics = "[orders]";
+        assertTrue(exec(advice + " zookeeper-shell.sh 127.0.0.1 ls /brokers/topics")
+                .contains(topics));
+        assertTrue(docker.shell("docker exec zookeeper zkCli.sh ls /brokers/topics")
+                .contains(topics));
+    }
+
     /** Runs a command line as root before each start of the server, as compose files do. */
     private void startZooKeeperAfter(String line) {
         String command = line + "; exec /etc/confluent/docker/run";
