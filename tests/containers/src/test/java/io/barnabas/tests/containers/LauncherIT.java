@@ -3,6 +3,7 @@ package io.barnabas.tests.containers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.tests.integration.RunningProcess;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +81,37 @@ class LauncherIT {
                 .contains(topics));
         assertTrue(docker.shell("docker exec zookeeper zkCli.sh ls /brokers/topics")
                 .contains(topics));
+    }
+
+    @Test
+    void shouldWaitUntilTheNameOfAZooKeeperServerIsKnown() {
+        // Given more failures than ZooKeeper allows by default
+        RunningProcess late = docker.run(
+                "broker",
+                "--name=server",
+                "--network=none",
+                "-eZOO_LISTEN_ALLIPS_ENABLED=no",
+                "-eZOO_SERVERS=late:2888:3888,127.0.0.1:2889:3889");
+        Await.until(
+                "the fourth attempt fails",
+                Engine.LIMIT,
+                () -> !late.isAlive()
+                        || late.out().stream()
+                                        .filter(line -> line.contains("Exception while listening"))
+                                        .count()
+                                > 3);
+
+        // When
+        exec("echo 127.0.0.1 late >> /etc/hosts");
+        docker.run(
+                "broker",
+                "--network=container:server",
+                "-eZOO_MY_ID=2",
+                "-eZOO_PORT=2182",
+                "-eZOO_SERVERS=late:2888:3888,127.0.0.1:2889:3889");
+
+        // Then
+        docker.await("docker exec server zkServer.sh status", "Mode: ");
     }
 
     /** Runs a command line as root before each start of the server, as compose files do. */
