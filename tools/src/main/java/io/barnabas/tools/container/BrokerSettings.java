@@ -71,12 +71,14 @@ final class BrokerSettings {
     private final Container container;
     private final Variables variables;
     private final MountedFiles mounted;
+    private final Wurstmeister wurstmeister;
     private final Map<String, String> settings = new TreeMap<>();
 
     BrokerSettings(Container container, Variables variables, MountedFiles mounted) {
         this.mounted = mounted;
         this.container = container;
         this.variables = variables;
+        this.wurstmeister = new Wurstmeister(container, variables);
     }
 
     void write() throws IOException {
@@ -98,7 +100,13 @@ final class BrokerSettings {
         variables
                 .properties("BARNABAS_HTTP_", NO_SETTING)
                 .forEach((name, value) -> settings.put("barnabas.http." + name, value));
-        settings.putIfAbsent("log.dirs", settings.getOrDefault("log.dir", dataFolder()));
+        if (!settings.containsKey("log.dirs")) {
+            settings.put("log.dirs", settings.getOrDefault("log.dir", dataFolder()));
+            wurstmeister.throwIfVolumeIsUnused(Path.of(settings.get("log.dirs")));
+        }
+        if (complete.isEmpty() && settings.containsKey(CONNECT)) {
+            wurstmeister.throwIfReplicationIsUnclear(settings);
+        }
         addListeners();
         if (settings.getOrDefault(CONNECT, "").isBlank() && !replaceKRaft()) {
             return;
@@ -152,7 +160,12 @@ final class BrokerSettings {
             settings.put(ADVERTISED, "PLAINTEXT://localhost:9092");
             settings.put(LISTENERS, "PLAINTEXT://:9092");
         }
-        if (fromBitnami || none) {
+        if (variables.has("KAFKA_CREATE_TOPICS")) {
+            container.say("KAFKA_CREATE_TOPICS has no effect. Create the topics with kafka-topics.sh.");
+        }
+        boolean fromWurstmeister =
+                !fromBitnami && !settings.containsKey("process.roles") && wurstmeister.addListener(settings);
+        if (fromBitnami || fromWurstmeister || none) {
             // These images begin with Apache's example file, which is for a single broker.
             settings.putIfAbsent("offsets.topic.replication.factor", "1");
             settings.putIfAbsent("transaction.state.log.replication.factor", "1");

@@ -111,6 +111,7 @@ public final class ConfigureContainer {
                 || mounted.first(BitnamiSecurity.places(variables, "server.properties"))
                         .isPresent();
         boolean zookeeper = variables.has("(ZOO|ZOOKEEPER)_.*|ALLOW_ANONYMOUS_LOGIN")
+                || !new Wurstmeister(container, variables).ofZooKeeper("data").isEmpty()
                 || ZooKeeperSettings.places(variables).stream().anyMatch(container::has);
         return !broker && zookeeper ? "zookeeper" : "broker";
     }

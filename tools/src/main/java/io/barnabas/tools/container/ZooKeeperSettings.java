@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -85,11 +86,15 @@ final class ZooKeeperSettings {
 
     /** Writes the settings of a container that only runs ZooKeeper. */
     void write(MountedFiles mounted) throws IOException {
-        Optional<Path> file = mounted.find(places(variables), UNREAD);
+        Wurstmeister wurstmeister = new Wurstmeister(container, variables);
+        List<String> unread = new ArrayList<>(UNREAD);
+        unread.addAll(wurstmeister.ofZooKeeper("conf/zoo.cfg"));
+        Optional<Path> file = mounted.find(places(variables), unread);
         if (file.isPresent()) {
             copy(Files.readString(file.get()));
             return;
         }
+        wurstmeister.throwIfZooKeepersVolumeIsUnused();
         for (String prefix : List.of("ZOOKEEPER_", "ZOO_")) {
             variables.startingWith(prefix).keySet().forEach(name -> add(prefix, name));
         }

@@ -502,6 +502,45 @@ class ConfigureContainerTest {
         assertEquals("mine", Files.readString(inContainer(CHARTS_JAAS)));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    /kafka/kafka-logs-a/meta.properties | KAFKA_BROKER_ID=1 | KAFKA_LOG_DIRS=$ROOT/kafka/kafka-logs-a
+                    /kafka/kafka-logs-a/x /var/lib/kafka/data/meta.properties | A=1 | or KAFKA_LOG_DIRS=$ROOT/var/lib/kafka/data
+                    /kafka/lost+found/1 | KAFKA_BROKER_ID=1 | KAFKA_LOG_DIRS=/kafka/kafka-logs
+                    /var/run/docker.sock | KAFKA_ADVERTISED_HOST_NAME=a | KAFKA_ADVERTISED_PORT=9092
+                    /other | KAFKA_ADVERTISED_HOST_NAME=a KAFKA_LISTENERS=SSL://:9092 | KAFKA_ADVERTISED_LISTENERS
+                    /other | KAFKA_BROKER_ID=1 HOSTNAME_COMMAND=hostname | KAFKA_ADVERTISED_LISTENERS
+                    /other | KAFKA_ZOOKEEPER_CONNECT=zk KAFKA_CREATE_TOPICS=a:1:1 | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1
+                    /opt/zookeeper-3.4.6/data/myid | A=1 | ZOO_DATA_LOG_DIR=/opt/zookeeper-3.4.6/data
+                    /opt/zookeeper-3.4.13/data/version-2/log.1 | A=1 | ZOO_CFG_EXTRA=snapshot.trust.empty=true
+                    /opt/zookeeper-3.4.13/conf/zoo.cfg | BARNABAS_ROLE=zookeeper | Mount it as /conf/zoo.cfg
+                    """)
+    void shouldNameTheLineToChangeInAFileForWurstmeister(String files, String variables, String line)
+            throws IOException {
+        for (String file : files.split(" ", -1)) {
+            mount(file, "old");
+        }
+
+        TerseException failure = assertThrows(TerseException.class, () -> configure(environment(variables)));
+
+        assertTrue(failure.getMessage().contains(line.replace("$ROOT", root.toString())), failure.getMessage());
+    }
+
+    @Test
+    void shouldLeaveAWorkingBrokerAloneThatOnlyResemblesWurstmeisters() throws IOException {
+        mount("/kafka/certs/key", "KEY");
+        mount("/var/lib/kafka/data/__consumer_offsets-7/partition.metadata", "");
+
+        configure(environment(
+                "KAFKA_ZOOKEEPER_CONNECT=zk KAFKA_ADVERTISED_HOST_NAME=a KAFKA_ADVERTISED_LISTENERS=B://b:1"));
+
+        assertTrue(written().contains("advertised.listeners=B://b:1\n"), written());
+        assertFalse(written().contains("replication.factor"), written());
+    }
+
     private static Map<String, String> environment(String variables) {
         return Arrays.stream(variables.split(" "))
                 .map(variable -> variable.split("=", 2))

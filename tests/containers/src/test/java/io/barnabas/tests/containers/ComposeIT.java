@@ -113,9 +113,10 @@ class ComposeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"confluent"})
+    @ValueSource(strings = {"confluent", "wurstmeister"})
     void shouldKeepTheDataOfAFileForOtherImagesWhenItsContainersAreRecreated(String name) {
         // Given
+        Images.build(docker.engine(), "zookeeper");
         String compose = "docker-compose -f tests/containers/src/test/resources/compose/" + name + ".yaml ";
         docker.shell(compose + "up --wait");
         docker.shell("echo one | kafka-console-producer.sh --bootstrap-server 127.0.0.1:9092 --topic orders");
