@@ -134,7 +134,12 @@ final class ZooKeeperSettings {
     }
 
     private static void writeId(Path data, String id) throws IOException {
-        Files.writeString(Files.createDirectories(data).resolve("myid"), id + "\n");
+        Path file = Files.createDirectories(data).resolve("myid");
+        // This may run as root, and the server could have left a link to any file.
+        if (Files.isSymbolicLink(file)) {
+            Files.delete(file);
+        }
+        Files.writeString(file, id + "\n");
     }
 
     /** Writes the settings of the server that takes the place of a KRaft controller. */

@@ -541,6 +541,16 @@ class ConfigureContainerTest {
         assertFalse(written().contains("replication.factor"), written());
     }
 
+    @Test
+    void shouldNotWriteTheIdOfZooKeeperThroughALink() throws IOException {
+        mount("/run.sh", "script");
+        Files.createSymbolicLink(Files.createDirectory(inContainer("/data")).resolve("myid"), inContainer("/run.sh"));
+
+        configure(environment("ZOO_MY_ID=1 ZOO_SERVERS=a:2888:3888,b:2888:3888"));
+
+        assertEquals("script", Files.readString(inContainer("/run.sh")));
+    }
+
     private static Map<String, String> environment(String variables) {
         return Arrays.stream(variables.split(" "))
                 .map(variable -> variable.split("=", 2))

@@ -114,6 +114,29 @@ class LauncherIT {
         docker.await("docker exec server zkServer.sh status", "Mode: ");
     }
 
+    @Test
+    void shouldLetComposeFilesButNotTheServerChangeWhatRootRuns() {
+        // Given a server in root's group, which leaves links for the next start
+        String edit = "sed -i '$ a echo edited' /etc/confluent/docker/ensure";
+        docker.engine().docker("run", "--rm", "--user=1234:1234", image, "bash", "-c", edit);
+        startZooKeeperAfter(edit + "; chown 1001:0 /var/lib/zookeeper/data");
+        String asServer = "docker exec --user=1001:0 server ";
+        docker.shell(asServer + "ln -s /run.sh /etc/kafka");
+        docker.shell(asServer + "ln -s /etc/confluent /var/lib/zookeeper/data");
+
+        // When
+        docker.shell("docker restart -t 120 server");
+        awaitZooKeeper("server");
+
+        // Then
+        assertEquals("3", docker.shell("docker logs server | grep -c ^edited"));
+        assertEquals(
+                "/opt/barnabas/config/certs",
+                docker.shell(
+                        asServer + "sh -c 'find /*.sh /opt /etc/confluent /etc/kafka/docker -writable -o -uid 1001'"));
+        docker.shell("! " + asServer + "mv /etc/kafka/docker /etc/kafka/replaced");
+    }
+
     /** Runs a command line as root before each start of the server, as compose files do. */
     private void startZooKeeperAfter(String line) {
         String command = line + "; exec /etc/confluent/docker/run";
