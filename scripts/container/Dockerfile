@@ -10,16 +10,24 @@ FROM eclipse-temurin:17-jre-jammy AS broker
 RUN apt-get update \
  && apt-get install -y --no-install-recommends curl netcat-openbsd openssl procps \
  && rm -rf /var/lib/apt/lists/*
-ADD scripts/distribution/target/barnabas-*.tar.gz /opt/
-COPY scripts/container /opt/container/
-# A clone made on Windows may lack the execute bits. "-cds" makes the archives that let the JVM start faster.
-RUN mv /opt/barnabas-* /opt/barnabas \
- && mv /opt/container /opt/barnabas/container \
+ARG version=1.0.0
+# One step installs the release, because a later step that moves or changes its files would store them again.
+# A clone may lack the execute bits, or be writable for all. "-cds" makes the archives that let the JVM start faster.
+RUN --mount=source=scripts,target=/mnt \
+    mkdir /opt/barnabas \
+ && tar -xzf /mnt/distribution/target/barnabas-$version.tar.gz -C /opt/barnabas --strip-components=1 --no-same-owner \
+ && cp -r /mnt/container /opt/barnabas/ \
+ && chmod -R go-w /opt/barnabas \
  && chmod -R a+x /opt/barnabas/container/install /opt/barnabas/container/run /opt/barnabas/container/bin \
  && useradd --uid 1000 appuser \
  && /opt/barnabas/container/install /opt/barnabas \
  && /opt/barnabas/bin/kafka-run-class.sh -cds \
  && chmod -R a+rX /opt/barnabas
+LABEL org.opencontainers.image.title="Barnabas" \
+      org.opencontainers.image.description="An event-streaming broker that speaks Apache Kafka's protocol, with ZooKeeper" \
+      org.opencontainers.image.version="$version" \
+      org.opencontainers.image.ref.name="barnabas" \
+      org.opencontainers.image.licenses="Apache-2.0"
 ENV KAFKA_HOME=/opt/barnabas
 EXPOSE 9092
 # Volumes for ZooKeeper's two folders would hide the data in a volume that the user mounts at their parent.

@@ -43,6 +43,21 @@ class TargetsIT {
     }
 
     @Test
+    void shouldHoldTheReleaseOnceAndNameItsVersion() {
+        // Given
+        String image = Images.build(docker.engine(), "broker");
+        String version = docker.shell(
+                "docker inspect -f '{{index .Config.Labels \"org.opencontainers.image.version\"}}' " + image);
+
+        // When the files of all layers are listed
+        String files = docker.shell("docker save " + image
+                + " | tar -x --to-command='tar -t 2> /dev/null || :' | grep /libs/barnabas-broker-");
+
+        // Then
+        assertEquals("opt/barnabas/libs/barnabas-broker-" + version + ".jar", files);
+    }
+
+    @Test
     void shouldKeepSchemasInTheBroker() {
         // Given
         docker.run("broker", NETWORK).awaitLine(Docker.READY, Engine.LIMIT);
