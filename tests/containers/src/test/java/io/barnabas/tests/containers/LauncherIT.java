@@ -137,6 +137,20 @@ class LauncherIT {
         docker.shell("! " + asServer + "mv /etc/kafka/docker /etc/kafka/replaced");
     }
 
+    @Test
+    void shouldNotGiveTheServerAFolderThatItNamesInSettingsOnItsVolume() {
+        // Given such settings, and a hook that ends the start after root was dropped
+        String line = "mkdir -p /bitnami/kafka/config; printf '%s\\n' zookeeper.connect=zk"
+                + " log.dirs=/bitnami/kafka/data,/etc/confluent > /bitnami/kafka/config/server.properties;"
+                + " echo false > /docker-entrypoint-initdb.d/stop.sh;";
+
+        // When
+        line += " /run.sh &> /dev/null; stat -c %u /bitnami/kafka/data /etc/confluent | xargs";
+
+        // Then
+        assertEquals("1000 0", docker.engine().docker("run", "--rm", image, "bash", "-c", line));
+    }
+
     /** Runs a command line as root before each start of the server, as compose files do. */
     private void startZooKeeperAfter(String line) {
         String command = line + "; exec /etc/confluent/docker/run";
