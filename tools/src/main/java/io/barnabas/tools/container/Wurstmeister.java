@@ -56,7 +56,7 @@ record Wurstmeister(Container container, Variables variables) {
         Path volume = container.path("/kafka");
         List<Path> folders = new ArrayList<>(list(volume, "kafka-logs.*"));
         boolean hasData = Files.exists(usual.resolve("meta.properties"));
-        if (!folders.isEmpty()) {
+        if (!folders.stream().allMatch(usual::equals)) {
             if (hasData && !folders.contains(usual)) {
                 folders.add(usual);
             }

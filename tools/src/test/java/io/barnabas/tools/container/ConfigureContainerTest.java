@@ -542,6 +542,16 @@ class ConfigureContainerTest {
     }
 
     @Test
+    void shouldStartIfTheSettingsNameTheOnlyFolderOnWurstmeistersVolume() throws IOException {
+        mount("/kafka/kafka-logs/meta.properties", "");
+        mount(CHARTS_FILE, "zookeeper.connect=zk\nlog.dir=" + inContainer("/kafka/kafka-logs"));
+
+        configure(environment("A=1"));
+
+        assertTrue(written().matches("(?s).*log.dirs=\\S*/kafka/kafka-logs\n.*"), written());
+    }
+
+    @Test
     void shouldNotWriteTheIdOfZooKeeperThroughALink() throws IOException {
         mount("/run.sh", "script");
         Files.createSymbolicLink(Files.createDirectory(inContainer("/data")).resolve("myid"), inContainer("/run.sh"));
