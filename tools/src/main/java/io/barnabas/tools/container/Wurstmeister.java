@@ -19,6 +19,7 @@ record Wurstmeister(Container container, Variables variables) {
 
     /** Translates the settings for an address that Kafka 3.0 has removed. Returns whether the broker depends on them. */
     boolean addListener(Map<String, String> settings) {
+        Stream.of(HOST, PORT, "port", "listeners").forEach(name -> settings.remove(name, ""));
         String advertised = settings.getOrDefault(ADVERTISED, "");
         if (variables.has("(HOSTNAME|PORT)_COMMAND") && (advertised.isEmpty() || advertised.contains("_{"))) {
             throw new TerseException("HOSTNAME_COMMAND and PORT_COMMAND are not run. Write the address into"

@@ -552,6 +552,13 @@ class ConfigureContainerTest {
     }
 
     @Test
+    void shouldIgnoreEmptyVariablesForWurstmeistersAddress() throws IOException {
+        configure(environment("KAFKA_ADVERTISED_HOST_NAME=a KAFKA_ADVERTISED_PORT= KAFKA_PORT= KAFKA_LISTENERS="));
+
+        assertTrue(written().contains("advertised.listeners=PLAINTEXT://a:9092\n"), written());
+    }
+
+    @Test
     void shouldNotWriteTheIdOfZooKeeperThroughALink() throws IOException {
         mount("/run.sh", "script");
         Files.createSymbolicLink(Files.createDirectory(inContainer("/data")).resolve("myid"), inContainer("/run.sh"));
