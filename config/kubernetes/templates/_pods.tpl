@@ -34,7 +34,7 @@ namespace: {{ (first .).Release.Namespace | quote }}
 {{- end }}
 
 {{- define "barnabas.podMetadata" }}
-{{- $own := get (first .).Values (last .) | default (first .).Values.broker }}
+{{- $own := get (first .).Values (last .) | default dict }}
 {{- include "barnabas.labelsAndAnnotations" (list (first .) (dict "labels" $own.podLabels "annotations" $own.podAnnotations) (last .)) }}
 {{- end }}
 

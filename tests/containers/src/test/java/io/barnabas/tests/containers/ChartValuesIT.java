@@ -147,6 +147,7 @@ class ChartValuesIT {
                 .matcher(values)
                 .results()
                 .forEach(value -> assertTrue(changed.contains(value.group()), value.group()));
+        assertFalse(object(manifests, "Job", "drain-check").contains("own-annotation"), manifests);
         assertEquals(object(render("{}"), "StatefulSet", other), object(manifests, "StatefulSet", other));
     }
 
