@@ -67,7 +67,7 @@ spec:
             - {name: ZOO_ADMIN_SERVER_PORT_NUMBER, value: "8080"}
             - {name: ZOO_HEAP_SIZE, value: "128"}
             - {name: ZOO_LOG_LEVEL, value: ERROR}
-            - {name: JVMFLAGS, value: -XX:TieredStopAtLevel=1 -Dzookeeper.ssl.quorum.hostnameVerification=false -Dzookeeper.fips-mode=false}
+            - {name: JVMFLAGS, value: -XX:TieredStopAtLevel=1 -Dzookeeper.ssl.quorum.hostnameVerification=false}
             - name: ZOO_SERVERS
               value: >-
                 zookeeper-0.zookeeper-headless.default.svc.cluster.local:2888:3888::1
