@@ -10,6 +10,7 @@ FROM eclipse-temurin:17-jre-jammy AS broker
 RUN apt-get update \
  && apt-get install -y --no-install-recommends curl netcat-openbsd openssl procps \
  && rm -rf /var/lib/apt/lists/*
+# The version of the tarball. For another one, pass --build-arg version=VERSION.
 ARG version=1.0.0
 # One step installs the release, because a later step that moves or changes its files would store them again.
 # A clone may lack the execute bits, or be writable for all. "-cds" makes the archives that let the JVM start faster.
