@@ -16,6 +16,10 @@ public record BrokenLinks(Map<Integer, Set<Integer>> silent, Map<Integer, Set<In
     /** No link is reported, or some broker runs no failure detector. */
     public static final BrokenLinks NONE = new BrokenLinks(Map.of(), Map.of());
 
+    public boolean hasCuts() {
+        return !cut.values().stream().allMatch(Set::isEmpty);
+    }
+
     /** Also true for a link that is cut. */
     public boolean isSilent(int from, int to) {
         return silent.getOrDefault(from, Set.of()).contains(to);

@@ -71,7 +71,7 @@ final class ControllerTerm {
     /** The delay of the count after a change. It looks at all partitions, so changes share one. */
     private static final long COUNT_DELAY_MS = 500;
 
-    /** How long a rebalance waits after a cut may have ended. In-sync replicas still lack what their leader has taken with acks=1. */
+    /** How long rebalances are skipped after a cut may have ended. In-sync replicas still lack what their leader has taken with acks=1. */
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(15);
     /** The time between two attempts to give way. The better broker may be unable to win the election. */
     private static final long GIVE_WAY_BACKOFF_MS = 30_000;
@@ -227,19 +227,17 @@ final class ControllerTerm {
     private void rebalanceLater(long delayMs) {
         term.executeLater(
                 () -> {
-                    if (dependencies.time().nanoseconds() - caughtUpNs < 0) {
-                        rebalanceLater(FIRST_REBALANCE_MS);
-                        return;
+                    if (dependencies.time().nanoseconds() - caughtUpNs >= 0) {
+                        submit(new ControllerEvent.AutoPreferredReplicaLeaderElection(
+                                config.rebalance().imbalancePercentage()));
                     }
-                    submit(new ControllerEvent.AutoPreferredReplicaLeaderElection(
-                            config.rebalance().imbalancePercentage()));
                     rebalanceLater(TimeUnit.SECONDS.toMillis(config.rebalance().checkIntervalSeconds()));
                 },
                 delayMs);
     }
 
     void onBrokenLinks(BrokenLinks now) {
-        if (!links.cut().values().stream().allMatch(Set::isEmpty)) {
+        if (links.hasCuts() || now.hasCuts()) {
             caughtUpNs = dependencies.time().nanoseconds() + CATCH_UP_NS;
         }
         links = now;
