@@ -56,7 +56,13 @@ public final class SimStoreCalls implements StoreCalls {
             later(TIME_LIMIT_MS, () -> result.completeExceptionally(new TimeoutException("The store hangs")));
         }
         int startMs = queue.random().nextInt(durationMs);
-        later(startMs, () -> run(call, fault, durationMs - startMs, result));
+        long dueMs = queue.nowMs() + startMs;
+        later(startMs, () -> {
+            // A pause counts towards a hang. Otherwise a copy could arrive any time after it has returned and was
+            // discarded.
+            int pausedMs = fault == Fault.HANGING ? (int) (queue.nowMs() - dueMs) : 0;
+            run(call, fault, Math.max(0, durationMs - startMs - pausedMs), result);
+        });
         return result;
     }
 
