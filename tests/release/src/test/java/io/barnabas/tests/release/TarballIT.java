@@ -37,6 +37,7 @@ class TarballIT {
             "kafka-mirror-maker.sh",
             "kafka-storage.sh",
             "trogdor.sh",
+            "zkCli.sh",
             "zkServer.sh");
 
     private static Path top;
