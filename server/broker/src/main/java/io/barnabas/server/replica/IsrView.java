@@ -61,8 +61,9 @@ public final class IsrView implements TombstoneHolds.Replicas {
         }
         PartitionImage known = metadata.image().partition(partition);
         if (role instanceof Follower && known != null && known.leaderEpoch() == role.leaderEpoch()) {
+            // Without a leader the ISR does not shrink, although its members may be down, or have lost records.
             return known.replicas().stream()
-                    .filter(id -> !known.isr().contains(id))
+                    .filter(id -> !known.isr().contains(id) || (known.leader() < 0 && id != brokerId))
                     .toList();
         }
         boolean isStray = role == null && known != null && !known.replicas().contains(brokerId);
@@ -88,6 +89,7 @@ public final class IsrView implements TombstoneHolds.Replicas {
             // A new replica raises the leader epoch, so the metadata of the same epoch names all replicas.
             PartitionImage known = metadata.image().partition(partition);
             return failure == null
+                    && stored.hasLeader()
                     && known != null
                     && known.leaderEpoch() == stored.leaderEpoch()
                     && stored.isr().containsAll(known.replicas());

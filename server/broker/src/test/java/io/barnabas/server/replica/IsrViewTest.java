@@ -22,6 +22,7 @@ class IsrViewTest {
     private final ReplicaFixture broker = new ReplicaFixture();
     private final List<CompletableFuture<LeaderAndIsr>> reads = new ArrayList<>();
     private List<Integer> assigned = ALL;
+    private int knownLeader = 1;
     private boolean isEnabled = true;
     private final IsrView view = new IsrView(0, broker.manager, broker.metadataCache, this::read, () -> isEnabled);
 
@@ -35,6 +36,19 @@ class IsrViewTest {
         role(0, 2, ALL);
         assertEquals(List.of(), view.outOfSync(ORDERS));
         assertEquals(true, view.confirmInSync(ORDERS).getNow(null));
+    }
+
+    @Test
+    void shouldNotTrustTheIsrOfAPartitionWithoutALeader() {
+        knownLeader = -1;
+        role(-1, 1, ALL);
+        metadata(1, ALL);
+
+        CompletableFuture<Boolean> confirmed = view.confirmInSync(ORDERS);
+        reads.get(0).complete(new LeaderAndIsr(-1, 1, ALL, LeaderAndIsr.RECOVERED, 0));
+
+        assertEquals(List.of(1, 2), view.outOfSync(ORDERS));
+        assertEquals(false, confirmed.getNow(null));
     }
 
     @Test
@@ -120,6 +134,7 @@ class IsrViewTest {
 
     private void metadata(int leaderEpoch, List<Integer> isr) {
         var partition = new UpdateMetadataPartitionState()
+                .setLeader(knownLeader)
                 .setLeaderEpoch(leaderEpoch)
                 .setIsr(isr)
                 .setReplicas(assigned);
