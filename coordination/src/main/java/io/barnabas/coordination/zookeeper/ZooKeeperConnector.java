@@ -32,7 +32,6 @@ public final class ZooKeeperConnector {
 
     private final ZooKeeperConfig config;
     private final ConnectString connect;
-    private final long deadlineNanos;
     private final Metrics metrics;
     private boolean waitingLogged;
 
@@ -40,11 +39,10 @@ public final class ZooKeeperConnector {
         this.metrics = metrics;
         this.config = config;
         this.connect = ConnectString.parse(config.connect());
-        this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(config.connectionTimeoutMs());
     }
 
     /**
-     * Connects within zookeeper.connection.timeout.ms, and makes the chroot if it is missing.
+     * Connects, and makes the chroot if it is missing. It waits zookeeper.connection.timeout.ms for a server, and as long for the session.
      *
      * @throws CoordinationException when there is no session; its message names the cause and the fix
      */
@@ -135,8 +133,9 @@ public final class ZooKeeperConnector {
     private void awaitServer(ClientSettings settings) {
         ZooKeeperProbe probe = new ZooKeeperProbe(connect, settings);
         long lastHopeNanos = System.nanoTime();
+        long deadlineNanos = lastHopeNanos + TimeUnit.MILLISECONDS.toNanos(config.connectionTimeoutMs());
         while (true) {
-            long remainingMs = remainingMs();
+            long remainingMs = remainingMs(deadlineNanos);
             Finding finding = probe.look((int) Math.max(1, Math.min(PROBE_TIMEOUT_MS, remainingMs)));
             if (finding.responds()) {
                 return;
@@ -144,7 +143,7 @@ public final class ZooKeeperConnector {
             long now = System.nanoTime();
             lastHopeNanos = finding.patienceMs() == Finding.NO_LIMIT ? now : lastHopeNanos;
             boolean hopeless = now - lastHopeNanos > TimeUnit.MILLISECONDS.toNanos(finding.patienceMs());
-            if (hopeless || remainingMs() <= PROBE_BACKOFF_MS) {
+            if (hopeless || remainingMs(deadlineNanos) <= PROBE_BACKOFF_MS) {
                 throw unreachable(finding.text(USUAL_ADVICE));
             }
             if (!waitingLogged) {
@@ -152,7 +151,7 @@ public final class ZooKeeperConnector {
                 LOG.info(
                         "[ZooKeeperClient Kafka server] Waiting for ZooKeeper: {}. Giving up in {} s.",
                         finding.reason(),
-                        TimeUnit.MILLISECONDS.toSeconds(remainingMs()));
+                        TimeUnit.MILLISECONDS.toSeconds(remainingMs(deadlineNanos)));
             }
             backOff();
         }
@@ -170,7 +169,8 @@ public final class ZooKeeperConnector {
 
     private void awaitConnected(ZooKeeperSession session, String advice) {
         try {
-            session.start().get(Math.max(1, remainingMs()), TimeUnit.MILLISECONDS);
+            // The time starts anew, because loading the client can take all of it on a machine that is short of CPU.
+            session.start().get(config.connectionTimeoutMs(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new CoordinationException(requireNonNull(e.getCause()).getMessage(), e);
         } catch (TimeoutException e) {
@@ -181,7 +181,7 @@ public final class ZooKeeperConnector {
         }
     }
 
-    private long remainingMs() {
+    private static long remainingMs(long deadlineNanos) {
         return TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
     }
 

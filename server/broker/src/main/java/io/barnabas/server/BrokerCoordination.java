@@ -37,7 +37,7 @@ final class BrokerCoordination {
     private BrokerCoordination() {}
 
     /**
-     * Connects to ZooKeeper. Blocks, at most zookeeper.connection.timeout.ms.
+     * Connects to ZooKeeper. Blocks, at most twice zookeeper.connection.timeout.ms.
      *
      * @param metrics gets the values of the session and of the controller
      * @throws io.barnabas.coordination.CoordinationException if it fails; the message says what to check
