@@ -210,6 +210,9 @@ final class Accidents {
         cluster.runUntil(broker.broker().recordStop()::isDone, RECORD_STOP_MS);
         rules.onCleanStop(broker);
         broker.stop();
+        if (broker.hasLeftLossToReport()) {
+            rules.onCrash(broker);
+        }
         broker.session().expire();
     }
 

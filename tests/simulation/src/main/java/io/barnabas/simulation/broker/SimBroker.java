@@ -5,6 +5,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.BrokerProbe;
+import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.CoordinationThreads;
@@ -50,8 +51,10 @@ import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.UnifiedLog;
+import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
+import io.barnabas.storage.manager.LogDirAtStart;
 import io.barnabas.storage.validation.SchemaIds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,6 +66,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.IntStream;
 
 /** A simulated machine that runs the production broker. Its disk survives restarts of the broker. */
 public final class SimBroker {
@@ -532,6 +536,17 @@ public final class SimBroker {
         process.end();
         storage.manager().checkpointHighWatermarks();
         storage.manager().shutdown(coordination.lastBrokerEpoch());
+    }
+
+    /**
+     * Whether the stop has left no marker in a directory that the start took for that of a killed broker. So the next start reports the
+     * records that this one found missing only after its registration.
+     */
+    public boolean hasLeftLossToReport() {
+        List<LogDirAtStart> atStart = storage.manager().atStart();
+        return IntStream.range(0, atStart.size())
+                .anyMatch(i -> atStart.get(i).killedRun() != null
+                        && !new CleanShutdownFile(logDirs().get(i).path()).exists());
     }
 
     /** Whether a log directory is offline, or is going to fail. Only a restart mends it. */
