@@ -4,10 +4,16 @@
 role=$1 java=$2 archive=$3 libs=$4
 lock=$archive.lock
 
-# Only one process makes the archive at a time. A killed process leaves its lock behind, so locks expire after an hour.
-find "$lock" -maxdepth 0 -mmin +60 -exec rmdir {} \; 2>/dev/null
-mkdir "$lock" 2>/dev/null || exit 0
-trap 'rm -f "$archive.$$"; rmdir "$lock" 2>/dev/null' EXIT
+# After a restart of the machine or container, the PID in an old lock may belong to any process, even to this one.
+is_maker() {
+  [ "$1" != $$ ] && { tr '\0' ' ' < "/proc/$1/cmdline" || ps -ww -p "$1" -o args=; } 2> /dev/null | grep -q cds-archive
+}
+
+# The lock only saves CPU time. If two processes get past it, each writes a file of its own.
+if [ -e "$lock" ] && ! is_maker "$(cat "$lock" 2> /dev/null)"; then rm -rf "$lock" "$archive".[0-9]*; fi
+(set -o noclobber; echo $$ > "$lock") 2> /dev/null || exit 0
+unfinished=$archive.$$-$RANDOM
+trap 'rm -f "$unfinished" "$lock"' EXIT
 
 # A server is starting, and others often follow. Wait, so that they get the CPU first.
 case $role in tool | sql) ;; *) sleep "${BARNABAS_CDS_DELAY:-5}" ;; esac
@@ -27,8 +33,8 @@ command -v nice > /dev/null || nice() { "${@:3}"; }
 # BARNABAS_CDS_OPTS holds the options that must be the same as at run time.
 # shellcheck disable=SC2086
 nice -n "${BARNABAS_CDS_NICE:-10}" "$java" -XX:+UseG1GC -Xmx256M -Xshare:dump -Xlog:disable ${BARNABAS_CDS_OPTS-} \
-  -XX:SharedClassListFile="$classes" -XX:SharedArchiveFile="$archive.$$" -cp "$class_path" \
+  -XX:SharedClassListFile="$classes" -XX:SharedArchiveFile="$unfinished" -cp "$class_path" \
   || exit
 # The JVM crashes on an archive that a power cut has left with holes.
-sync "$archive.$$" 2> /dev/null
-mv -f "$archive.$$" "$archive"
+sync "$unfinished" 2> /dev/null
+mv -f "$unfinished" "$archive"

@@ -379,6 +379,35 @@ class StartScriptsIT {
     }
 
     @Test
+    void shouldMakeTheClassDataArchiveAfterItsMakerWasKilled() throws IOException {
+        // Given: a maker that hangs in the middle of its file
+        Path archive = Files.createDirectory(work.resolve("cds")).resolve("tool.jsa");
+        Path java = Installation.write(
+                work.resolve("dumping-java"),
+                "#!/bin/sh",
+                "for a; do case $a in -XX:SharedArchiveFile=*) echo classes > \"${a#*=}\" ;; esac; done",
+                "echo dumping; exec sleep ${HANG:-0}");
+        assertTrue(java.toFile().setExecutable(true));
+        String[] command = {script("cds-archive.sh"), "tool", java.toString(), archive.toString(), work.toString()};
+        try (RunningProcess first = RunningProcess.start("maker", work, Map.of("HANG", "600"), List.of(command))) {
+            first.awaitLine("dumping", LIMIT);
+            assertEquals(List.of(), commandLine(Map.of(), command), "a second one leaves the work to it");
+
+            // When
+            ProcessHandle shell = ProcessHandle.of(first.pid()).orElseThrow();
+            List<ProcessHandle> children = shell.descendants().toList();
+            shell.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+            first.awaitExit(LIMIT);
+        }
+        commandLine(Map.of(), command);
+
+        // Then
+        assertEquals(
+                List.of("tool.jsa"), List.of(archive.toFile().getParentFile().list()));
+    }
+
+    @Test
     void shouldEndTheQuickstartsStepsWhenItIsTerminated() throws IOException {
         // Given: a checkout whose build outlasts the limit, and output to a file, which stays open
         Path bin = Files.createDirectories(work.resolve("bin"));
