@@ -50,8 +50,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Injects random {@link Faults} into four brokers and three ZooKeeper servers, while the balancer empties and fills brokers. A plain, a
- * tiered and an encrypted topic each have a producer, a consumer group and a share group. The logs and the list of stalls stay in
- * {@code target/soak}, also after a success.
+ * tiered and an encrypted topic each have a producer, a consumer group and a share group. The replicas of a compacted topic are
+ * compared. The logs and the list of stalls stay in {@code target/soak}, also after a success.
  */
 @Tag("soak")
 class SoakIT {
@@ -65,8 +65,9 @@ class SoakIT {
     private static final String PLAIN = "orders";
     private static final String TIERED = "history";
     private static final String ENCRYPTED = "secrets";
-    private static final List<String> TOPICS =
-            List.of(PLAIN, TIERED, ENCRYPTED, GroupCluster.OFFSETS, "__share_group_state", "__remote_log_metadata");
+    private static final String COMPACTED = "customers";
+    private static final List<String> TOPICS = List.of(
+            PLAIN, TIERED, ENCRYPTED, COMPACTED, GroupCluster.OFFSETS, "__share_group_state", "__remote_log_metadata");
 
     /** Some faults restart all brokers one after the other, which takes over a minute on a busy machine. */
     private static final Map<String, String> PATIENT = Map.of("delivery.timeout.ms", "240000");
@@ -76,6 +77,7 @@ class SoakIT {
 
     private static final List<String> SETTINGS = List.of(
             "leader.imbalance.check.interval.seconds=5",
+            "log.cleaner.backoff.ms=1000",
             "log.initial.task.delay.ms=500",
             "log.retention.check.interval.ms=1000",
             "log.segment.delete.delay.ms=1000",
@@ -97,6 +99,7 @@ class SoakIT {
     private ZooKeeperEnsemble zooKeeper;
     private BrokerCluster cluster;
     private ClusterAdmin admin;
+    private SteadyTable table;
 
     /** The clients of one topic. */
     private record Load(String topic, SteadyProducer producer, SteadyGroup group, SteadyShareGroup shareGroup) {}
@@ -137,6 +140,9 @@ class SoakIT {
             load.group.close();
             load.shareGroup.close();
         }
+        if (table != null) {
+            table.close();
+        }
         if (admin != null) {
             admin.close();
             cluster.close();
@@ -149,7 +155,7 @@ class SoakIT {
     }
 
     @Test
-    void shouldLoseNothingInALongSoak() throws IOException {
+    void shouldLoseNothingInALongSoak() throws IOException, InterruptedException {
         // Given
         var unused = sampler.scheduleWithFixedDelay(stalls::sample, 0, 250, TimeUnit.MILLISECONDS);
         Load plain = startLoad(PLAIN, 6, 400, Map.of());
@@ -159,6 +165,8 @@ class SoakIT {
                 100,
                 Map.of("remote.storage.enable", "true", "segment.bytes", "20000", "local.retention.bytes", "50000"));
         startLoad(ENCRYPTED, 3, 100, Map.of("barnabas.encryption", "true", "segment.bytes", "200000"));
+        admin.create(COMPACTED, 3, REPLICAS, SteadyTable.TOPIC_SETTINGS);
+        table = new SteadyTable(cluster.bootstrap(), PATIENT, COMPACTED);
         awaitWhole();
         balance("--mode", "on");
 
@@ -178,8 +186,11 @@ class SoakIT {
         // Then
         awaitOnlyRemoteAtStart(tiered);
         loads.forEach(this::assertNothingLost);
+        table.finish();
         TOPICS.forEach(topic -> admin.awaitInSync(topic, REPLICAS));
-        TOPICS.forEach(topic -> Replicas.awaitEqual(cluster, admin, topic, topic.equals(GroupCluster.OFFSETS)));
+        TOPICS.forEach(topic -> Replicas.awaitEqual(
+                cluster, admin, topic, topic.equals(GroupCluster.OFFSETS) || topic.equals(COMPACTED)));
+        assertReplicasGiveTheSameTables();
         cluster.terminate();
         cluster.assertNoErrorsOfOurs();
         assertFalse(readableFiles(TIERED).isEmpty(), "the search finds plain records");
@@ -264,6 +275,13 @@ class SoakIT {
         load.group.finish(ledger, cluster);
         load.shareGroup.finish(ledger);
         load.shareGroup.close();
+    }
+
+    private void assertReplicasGiveTheSameTables() {
+        RunningProcess tool = Installation.run(
+                work, "kafka-replica-verification.sh", "--broker-list", cluster.bootstrap(), "--compacted");
+        assertSucceeds(tool);
+        tool.out().forEach(System.out::println);
     }
 
     /** A move that only reorders the replicas does not count. */
