@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Gives a test an {@link Engine} without containers. All tests of a JVM share it, so that each image is built once. */
+/** Gives a test an {@link Engine} without containers and volumes. All tests of a JVM share it, so that each image is built once. */
 final class Docker implements BeforeEachCallback, AfterEachCallback {
     /** The container's line for a broker that has ZooKeeper beside it. */
     static final String READY = "The broker is ready";
@@ -29,6 +29,7 @@ final class Docker implements BeforeEachCallback, AfterEachCallback {
     public void afterEach(ExtensionContext context) {
         if (engine != null) {
             engine.run("sh", "-c", "docker ps --all --quiet | xargs -r docker rm --force --volumes");
+            engine.run("sh", "-c", "docker volume ls --quiet | xargs -r docker volume rm");
         }
     }
 
