@@ -3,6 +3,7 @@
 # The image that you have built and pushed, with a tag or a digest. broker.image and zookeeper.image override it.
 image: ""
 imagePullPolicy: IfNotPresent
+# For example [{name: NAME}].
 imagePullSecrets: []
 
 # For all objects and pods, but not for the claims of volumes.
@@ -55,6 +56,7 @@ broker:
   heap: 1g
   javaOptions: ""
   # There is no limit, because the page cache counts towards it. A limit must be at least twice the heap.
+  # Change the request together with the heap.
   resources:
     requests: {cpu: 500m, memory: 2Gi}
   storage:
@@ -87,6 +89,7 @@ zookeeper:
     user: ""
   heap: 512m
   javaOptions: ""
+  # A limit must be at least twice the heap.
   resources:
     requests: {cpu: 100m, memory: 768Mi}
   storage:

@@ -19,9 +19,10 @@ import java.util.function.IntSupplier;
  */
 public final class BrokerIdentity {
     private static final int GENERATED = -1;
-    private static final String CURE = "Check the servers and the chroot in zookeeper.connect, and that the volume with"
-            + " ZooKeeper's dataDir is mounted. If ZooKeeper's data is lost, see docs/backup.md. To begin again without"
-            + " the data, set log.dirs to an empty directory.";
+    private static final String CURE =
+            "Check the servers and the chroot in zookeeper.connect, and that the volumes with"
+                    + " ZooKeeper's dataDir and dataLogDir are mounted. If ZooKeeper's data is lost, see docs/backup.md."
+                    + " To begin again without the data, set log.dirs to an empty directory.";
 
     private final Map<Path, Optional<MetaProperties>> remembered = new HashMap<>();
     private final Map<Path, IOException> unreadable = new HashMap<>();
