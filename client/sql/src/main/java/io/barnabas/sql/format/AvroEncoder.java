@@ -1,6 +1,7 @@
 package io.barnabas.sql.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.schema.serde.AvroLogicalType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

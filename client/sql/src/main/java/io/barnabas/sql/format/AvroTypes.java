@@ -1,5 +1,6 @@
 package io.barnabas.sql.format;
 
+import io.barnabas.schema.serde.AvroLogicalType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,13 +10,18 @@ import org.apache.avro.Schema;
 import org.apache.flink.table.types.logical.ArrayType;
 import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.BooleanType;
+import org.apache.flink.table.types.logical.DateType;
+import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.DoubleType;
 import org.apache.flink.table.types.logical.FloatType;
 import org.apache.flink.table.types.logical.IntType;
+import org.apache.flink.table.types.logical.LocalZonedTimestampType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.MapType;
 import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.TimeType;
+import org.apache.flink.table.types.logical.TimestampType;
 import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 
 /** Converts between Avro's schemas and the types of SQL. All columns can be null, because older records may lack them. */
@@ -43,7 +49,7 @@ final class AvroTypes {
         Schema schema = withoutNull(field);
         AvroLogicalType logical = AvroLogicalType.of(schema);
         if (logical != null) {
-            return logical.sqlType(schema);
+            return sqlType(logical, schema);
         }
         return switch (schema.getType()) {
             case BOOLEAN -> new BooleanType();
@@ -59,6 +65,28 @@ final class AvroTypes {
             case UNION ->
                 throw path.unsupported("a union of the types "
                         + schema.getTypes().stream().map(Schema::getFullName).toList());
+        };
+    }
+
+    /** Returns the SQL type. It is a string for the types in which Flink would lose digits. */
+    private static LogicalType sqlType(AvroLogicalType logical, Schema schema) {
+        return switch (logical) {
+            case DATE -> new DateType();
+            case TIME_MILLIS -> new TimeType(logical.digits());
+            case TIMESTAMP_MILLIS, TIMESTAMP_MICROS, TIMESTAMP_NANOS -> new LocalZonedTimestampType(logical.digits());
+            case LOCAL_TIMESTAMP_MILLIS, LOCAL_TIMESTAMP_MICROS, LOCAL_TIMESTAMP_NANOS ->
+                new TimestampType(logical.digits());
+            case DECIMAL -> {
+                LogicalTypes.Decimal decimal = AvroLogicalType.decimal(schema);
+                yield decimal.getPrecision() > DecimalType.MAX_PRECISION
+                        ? JsonTypes.TEXT
+                        : new DecimalType(decimal.getPrecision(), decimal.getScale());
+            }
+            case TIME_MICROS, BIG_DECIMAL, UUID -> JsonTypes.TEXT;
+            case DURATION ->
+                new RowType(AvroLogicalType.DURATION_FIELDS.stream()
+                        .map(name -> new RowType.RowField(name, new BigIntType()))
+                        .toList());
         };
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.sql.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NumericNode;
+import io.barnabas.schema.serde.AvroLogicalType;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.temporal.ChronoField;
@@ -26,7 +27,6 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 
 /** Converts JSON to Flink's internal data. It drops and cuts no value. Only FLOAT and DOUBLE round. */
 final class JsonToRow {
-    private static final int MAX_SCALE = 1000;
     /** The largest scale at which a decimal is written without an exponent. A few bytes can hold a decimal with billions of zeros. */
     private static final int MAX_PLAIN_SCALE = 100;
 
@@ -164,16 +164,8 @@ final class JsonToRow {
             return null;
         }
         BigDecimal decimal = number.decimalValue();
-        return fits(decimal, type.getPrecision(), type.getScale())
+        return AvroLogicalType.fits(decimal, type.getPrecision(), type.getScale())
                 ? DecimalData.fromBigDecimal(decimal, type.getPrecision(), type.getScale())
                 : null;
-    }
-
-    /** Whether a number has that form without rounding. A record may hold a giant one, so the cheap checks come first. */
-    static boolean fits(BigDecimal number, int precision, int scale) {
-        return number.signum() == 0
-                || ((long) number.precision() - number.scale() <= precision - scale
-                        && number.scale() <= MAX_SCALE + scale
-                        && number.stripTrailingZeros().scale() <= scale);
     }
 }

@@ -1,4 +1,4 @@
-package io.barnabas.sql.format;
+package io.barnabas.schema.serde;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BinaryNode;
@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.barnabas.schema.serde.BinaryInput;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -27,20 +26,12 @@ import java.util.stream.Collectors;
 import org.apache.avro.Conversions;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
-import org.apache.flink.table.types.logical.BigIntType;
-import org.apache.flink.table.types.logical.DateType;
-import org.apache.flink.table.types.logical.DecimalType;
-import org.apache.flink.table.types.logical.LocalZonedTimestampType;
-import org.apache.flink.table.types.logical.LogicalType;
-import org.apache.flink.table.types.logical.RowType;
-import org.apache.flink.table.types.logical.TimeType;
-import org.apache.flink.table.types.logical.TimestampType;
 
 /**
- * Avro's logical types. Each converts between the stored number or bytes and the JSON that {@link JsonToRow} reads and {@link
- * RowToJson} writes. Source: "Logical Types" in the specification of Avro 1.12.
+ * Avro's logical types. Each converts between the stored number or bytes and their meaning in JSON, for SQL and the console.
+ * Source: "Logical Types" in the specification of Avro 1.12.
  */
-enum AvroLogicalType {
+public enum AvroLogicalType {
     DATE(0),
     TIME_MILLIS(3),
     TIME_MICROS(6),
@@ -59,13 +50,12 @@ enum AvroLogicalType {
             .collect(Collectors.toMap(
                     type -> type.name().toLowerCase(Locale.ROOT).replace('_', '-'), type -> type));
     private static final DateTimeFormatter MICROS = DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS");
-    private static final List<String> DURATION_FIELDS = List.of("months", "days", "milliseconds");
+    public static final List<String> DURATION_FIELDS = List.of("months", "days", "milliseconds");
     private static final int UUID_BYTES = 16;
     private static final int DURATION_BYTES = 12;
+    private static final int MAX_SCALE = 1000;
 
-    /** The digits of a fraction of a second. */
     private final int digits;
-
     private final long unitsPerSecond;
     private final long nanosPerUnit;
 
@@ -76,38 +66,32 @@ enum AvroLogicalType {
     }
 
     /** Null if the schema has none. Avro demands that an unknown or invalid one is ignored. */
-    static AvroLogicalType of(Schema schema) {
+    public static AvroLogicalType of(Schema schema) {
         return schema.getLogicalType() == null
                 ? null
                 : BY_NAME.get(schema.getLogicalType().getName());
     }
 
-    /** Returns the SQL type. It is a string for the types in which Flink would lose digits. */
-    LogicalType sqlType(Schema schema) {
-        return switch (this) {
-            case DATE -> new DateType();
-            case TIME_MILLIS -> new TimeType(digits);
-            case TIMESTAMP_MILLIS, TIMESTAMP_MICROS, TIMESTAMP_NANOS -> new LocalZonedTimestampType(digits);
-            case LOCAL_TIMESTAMP_MILLIS, LOCAL_TIMESTAMP_MICROS, LOCAL_TIMESTAMP_NANOS -> new TimestampType(digits);
-            case DECIMAL ->
-                decimal(schema).getPrecision() > DecimalType.MAX_PRECISION
-                        ? JsonTypes.TEXT
-                        : new DecimalType(
-                                decimal(schema).getPrecision(), decimal(schema).getScale());
-            case TIME_MICROS, BIG_DECIMAL, UUID -> JsonTypes.TEXT;
-            case DURATION ->
-                new RowType(DURATION_FIELDS.stream()
-                        .map(name -> new RowType.RowField(name, new BigIntType()))
-                        .toList());
-        };
+    /** The digits of a fraction of a second. */
+    public int digits() {
+        return digits;
     }
 
-    private static LogicalTypes.Decimal decimal(Schema schema) {
+    /** Whether a number has that form without rounding. A record may hold a giant one, so the cheap checks come first. */
+    public static boolean fits(BigDecimal number, int precision, int scale) {
+        return number.signum() == 0
+                || ((long) number.precision() - number.scale() <= precision - scale
+                        && number.scale() <= MAX_SCALE + scale
+                        && number.stripTrailingZeros().scale() <= scale);
+    }
+
+    /** The precision and scale of a schema of the type {@link #DECIMAL}. */
+    public static LogicalTypes.Decimal decimal(Schema schema) {
         return (LogicalTypes.Decimal) schema.getLogicalType();
     }
 
     /** The meaning of a stored value. One that has none stays as it is. */
-    JsonNode read(Schema schema, JsonNode stored) {
+    public JsonNode read(Schema schema, JsonNode stored) {
         try {
             if (stored instanceof BinaryNode bytes) {
                 return read(schema, bytes);
@@ -163,7 +147,7 @@ enum AvroLogicalType {
      *
      * @throws RuntimeException of several types, if the value has no such form
      */
-    JsonNode write(Schema schema, JsonNode value) {
+    public JsonNode write(Schema schema, JsonNode value) {
         String text = value.asText();
         return switch (this) {
             case DATE -> new LongNode(LocalDate.parse(text).toEpochDay());
@@ -188,8 +172,7 @@ enum AvroLogicalType {
     }
 
     private static JsonNode decimalBytes(Schema schema, BigDecimal number) {
-        if (!JsonToRow.fits(
-                number, decimal(schema).getPrecision(), decimal(schema).getScale())) {
+        if (!fits(number, decimal(schema).getPrecision(), decimal(schema).getScale())) {
             throw new IllegalArgumentException("It has too many digits");
         }
         Conversions.DecimalConversion conversion = new Conversions.DecimalConversion();
