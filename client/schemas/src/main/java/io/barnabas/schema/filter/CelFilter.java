@@ -1,9 +1,12 @@
 package io.barnabas.schema.filter;
 
+import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelIssue;
 import dev.cel.common.CelOptions;
+import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.CelVarDecl;
 import dev.cel.common.ast.CelConstant;
@@ -25,9 +28,11 @@ import dev.cel.runtime.CelStandardFunctions.StandardFunction;
 import io.barnabas.common.FieldFilter;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -44,6 +49,8 @@ public final class CelFilter implements FieldFilter {
 
     /** Each {@code a[b]} can double the size of a type, unless b is a constant. */
     private static final int MAX_COMPUTED_INDEXES = 6;
+
+    private static final Pattern NUMBER = Pattern.compile("[0-9]*\\.?[0-9]+([eE][-+]?[0-9]+)?");
 
     private static final CelOptions OPTIONS = CelOptions.current()
             // The other parser needs ANTLR, whose static cache grows with each new expression.
@@ -63,6 +70,8 @@ public final class CelFilter implements FieldFilter {
                     CelVarDecl.newVarDeclaration("partition", SimpleType.INT),
                     CelVarDecl.newVarDeclaration("offset", SimpleType.INT),
                     CelVarDecl.newVarDeclaration("timestamp", SimpleType.TIMESTAMP))
+            .addFunctionDeclarations(CelFunctionDecl.newFunctionDeclaration(
+                    "decimal", CelOverloadDecl.newGlobalOverload("decimal", SimpleType.DYN, SimpleType.STRING)))
             .build();
 
     private final Map<String, Pattern> patterns = new HashMap<>();
@@ -81,10 +90,13 @@ public final class CelFilter implements FieldFilter {
         try {
             CelAbstractSyntaxTree parsed = COMPILER.parse(expression).getAst();
             for (CelNavigableExpr node : nodes(parsed)) {
+                int at = parsed.getSource().getPositionsMap().getOrDefault(node.id(), 0);
                 try {
                     prepare(node.expr(), regexCompiler);
+                    if (node.expr().constantOrDefault().getKind() == CelConstant.Kind.DOUBLE_VALUE) {
+                        requireExact(expression.substring(expression.offsetByCodePoints(0, at)));
+                    }
                 } catch (RuntimeException e) {
-                    int at = parsed.getSource().getPositionsMap().getOrDefault(node.id(), 0);
                     throw error(e.getMessage(), expression, at);
                 }
             }
@@ -130,6 +142,16 @@ public final class CelFilter implements FieldFilter {
         }
     }
 
+    /** CEL's parser rounds the number with which the text begins to a double. The filter would then find other records. */
+    private static void requireExact(String text) {
+        Matcher number = NUMBER.matcher(text);
+        if (number.find() && !(Comparisons.decimal(number.group()) instanceof Double)) {
+            throw new IllegalArgumentException(
+                    "The number would be rounded. Put it in quotes, with its sign: decimal(\"" + number.group()
+                            + "\").");
+        }
+    }
+
     private static ParseException error(CelIssue issue, String expression) {
         String[] lines = expression.split("\n", -1);
         int at = Math.max(0, issue.getSourceLocation().getColumn());
@@ -153,13 +175,16 @@ public final class CelFilter implements FieldFilter {
         return new ParseException(message, expression.offsetByCodePoints(0, Math.min(codePoint, last)));
     }
 
-    /** Replaces the two functions whose time is the product of the sizes of their arguments. */
+    /** Replaces the comparisons, and the two functions whose time is the product of the sizes of their arguments. */
     private CelRuntime runtime() {
+        Set<StandardFunction> replaced = EnumSet.of(StandardFunction.CONTAINS, StandardFunction.MATCHES);
+        replaced.addAll(Comparisons.REPLACED);
         return CelRuntimeFactory.plannerRuntimeBuilder()
                 .setOptions(OPTIONS)
                 .setStandardFunctions(CelStandardFunctions.newBuilder()
-                        .excludeFunctions(StandardFunction.CONTAINS, StandardFunction.MATCHES)
+                        .excludeFunctions(replaced)
                         .build())
+                .addFunctionBindings(new Comparisons(cost).bindings())
                 .addFunctionBindings(
                         CelFunctionBinding.from("contains_string", String.class, String.class, this::contains),
                         CelFunctionBinding.from("matches", String.class, String.class, this::matches),

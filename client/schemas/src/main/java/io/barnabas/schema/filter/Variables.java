@@ -93,7 +93,7 @@ final class Variables implements CelVariableResolver {
         try (JsonParser json = PARSERS.createParser(content.text())) {
             Object value = json.nextToken() == null ? null : parse(json);
             return value != null && json.nextToken() == null ? value : content.text();
-        } catch (StreamConstraintsException e) {
+        } catch (StreamConstraintsException | NumberFormatException e) {
             failure = Outcome.OVER_LIMIT;
             return null;
         } catch (IOException e) {
@@ -120,21 +120,20 @@ final class Variables implements CelVariableResolver {
                 yield elements;
             }
             case VALUE_NUMBER_INT -> integer(json.getBigIntegerValue());
-            // The sum turns -0.0 into 0.0. CEL takes the first for less than the integer 0.
-            case VALUE_NUMBER_FLOAT -> json.getDoubleValue() + 0.0;
+            case VALUE_NUMBER_FLOAT -> Comparisons.decimal(json.getText());
             case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
             case VALUE_NULL -> NullValue.NULL_VALUE;
             default -> json.getText();
         };
     }
 
-    /** Integers of up to 64 bits stay exact, because they are often ids. */
+    /** CEL's integers have 64 bits. */
     private static Object integer(BigInteger number) {
         if (number.bitLength() < Long.SIZE) {
             return number.longValue();
         } else if (number.bitLength() == Long.SIZE && number.signum() > 0) {
             return UnsignedLong.valueOf(number);
         }
-        return number.doubleValue();
+        return Comparisons.decimal(number.toString());
     }
 }

@@ -76,6 +76,34 @@ class CelFilterTest {
         assertEquals(expected, test(expression, ORDER));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            12.50; value == 12.5 && value > 12 && value <= 1.25e1 && value * 2.0 == 25.0 && -value == -12.5; MATCH
+            100.000000000000000001; value > 100 && value != 100.0 && !(value in [100]) && double(value) == 100.0; MATCH
+            92233720368547758.07; value == decimal("92233720368547758.070") && value < decimal("92233720368547758.08"); MATCH
+            9007199254740993; value > 9007199254740992.0 && value != 9007199254740992.0; MATCH
+            [100000000000000000001, 100000000000000000002]; value[0] < value[1]; MATCH
+            [{"a": [1]}, {"a": [1.0]}]; value[0] == value[1] && "a" in value[0] && b"a" < b"é" && double("1") == 1.0; MATCH
+            1e999999999; value > 1 && value > decimal("1e400"); MATCH
+            1e99999999999; value > 1; OVER_LIMIT
+            "2027-01-01T08:00:00.500Z"; value > timestamp("2027-01-01T08:00:00Z") && timestamp < value; MATCH
+            "2027-01-01T09:00:00+01:00"; value == timestamp("2027-01-01T08:00:00Z"); MATCH
+            "2027-01-01T08:00:00"; value == timestamp("2027-01-01T08:00:00Z"); MATCH
+            "2027-01-01"; value == "2027-01-01" && value < "2027-02-01" && value == timestamp("2027-01-01T00:00:00Z"); MATCH
+            "90.500s"; value > duration("1m") && value < duration("2m"); MATCH
+            "soon"; value > timestamp; UNFIT_VALUE
+            null; value >= value; UNFIT_VALUE
+            {"$raw": -1}; value["$raw"] == -1; MATCH
+            """)
+    void shouldCompareNumbersExactlyAndTimesAsTimes(String json, String expression, Outcome expected)
+            throws ParseException {
+        assertEquals(expected, test(expression, json));
+    }
+
     @Test
     void shouldTellTombstonesTextsAndUndecodableValuesApart() throws ParseException {
         assertEquals(Outcome.MATCH, test("value == null", new Content(null, false)));
@@ -96,6 +124,7 @@ class CelFilterTest {
             value.city = "Lisbon"; = "Lisbon"; Compare with ==
             key == "😀" && amount > 1; amount > 1; 'amount' is unknown
             offset == "7"; == "7"; == does not take (int, string).
+            key == "😀" && value == 92233720368547758.07; 92233720368547758.07; decimal("92233720368547758.07")
             offset + 1; ``; true or false
             key.matches("("); ("("); missing closing
             key.matches(value); (value); in quotes
