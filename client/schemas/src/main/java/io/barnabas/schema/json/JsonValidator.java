@@ -2,8 +2,8 @@ package io.barnabas.schema.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.InputFormat;
@@ -16,8 +16,11 @@ import com.networknt.schema.annotation.Annotation;
 import com.networknt.schema.annotation.Annotations;
 import com.networknt.schema.resource.InputStreamSource;
 import com.networknt.schema.resource.SchemaLoader;
+import com.networknt.schema.serialization.NodeReader;
 import io.barnabas.schema.SchemaText;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -54,8 +57,7 @@ public final class JsonValidator {
         SchemaRegistry schemas = SchemaRegistry.withDefaultDialect(
                 SpecificationVersion.DRAFT_7, builder -> builder.schemaRegistryConfig(config)
                         .schemaLoader(new References(schema.resolved()))
-                        // A reference is JSON, also if its name ends in .yaml.
-                        .nodeReader(reader -> reader.yamlMapper(new ObjectMapper())));
+                        .nodeReader(new ExactReader()));
         ExecutionContext context = new LimitedContext(budget);
         context.executionConfig(execution -> execution.locale(Locale.ENGLISH));
         try {
@@ -72,6 +74,25 @@ public final class JsonValidator {
                                 : "Field " + error.getInstanceLocation() + ": ")
                         + error.getMessage())
                 .toList();
+    }
+
+    /** Keeps limits such as a maximum exact. It ignores the format: a reference is JSON, also if its name ends in .yaml. */
+    private static final class ExactReader implements NodeReader {
+        private final JsonFactory parsers = new JsonFactory();
+
+        @Override
+        public JsonNode readTree(String text, InputFormat format) {
+            try {
+                return ExactJson.read(parsers.createParser(text));
+            } catch (IOException e) {
+                throw new UndecidableException("the schema cannot be read. " + e.getMessage());
+            }
+        }
+
+        @Override
+        public JsonNode readTree(InputStream text, InputFormat format) throws IOException {
+            return readTree(new String(text.readAllBytes(), UTF_8), format);
+        }
     }
 
     /** Loads only the registered references of a schema: nothing from the network, a file or the class path. */

@@ -4,12 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import org.apache.avro.Schema;
-import org.apache.avro.io.BinaryEncoder;
-import org.apache.avro.io.EncoderFactory;
 
 /** Converts Avro values to and from the text that Avro's tools show. */
 public final class AvroJson {
@@ -30,20 +25,14 @@ public final class AvroJson {
      * @throws RecordFormatException if the text is not a value of the schema
      */
     public static byte[] fromJson(Schema schema, String text) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        BinaryEncoder encoder = EncoderFactory.get().directBinaryEncoder(bytes, null);
         try {
             JsonNode value = JSON.readTree(text);
             if (value.isMissingNode()) {
                 throw new RecordFormatException("The text is empty. A value in JSON is expected");
             }
-            new JsonToAvro(encoder).write(schema, value, "");
-            encoder.flush();
+            return JsonToAvro.convert(schema, value, false);
         } catch (JsonProcessingException e) {
             throw new RecordFormatException("The text is not JSON: " + e.getOriginalMessage(), e);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
         }
-        return bytes.toByteArray();
     }
 }

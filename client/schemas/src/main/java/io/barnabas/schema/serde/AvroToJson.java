@@ -2,23 +2,23 @@ package io.barnabas.schema.serde;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BinaryNode;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.avro.Schema;
 
 /**
  * Writes Avro records in Avro's JSON encoding: a value of a union has its type as name, and bytes are characters from 0 to 255.
- * Logical types appear as what they are stored as. The plain form has no names in unions, and its decimals are numbers.
+ * Logical types appear as what they are stored as. The console uses the form of {@link PlainAvro} instead.
  */
 final class AvroToJson {
     private static final JsonFactory JSON = new JsonFactory();
-    /** 150 digits. The time to print a number grows faster than its length. */
-    private static final int MAX_DECIMAL_BYTES = 64;
 
     private final BinaryInput input;
     private final JsonGenerator json;
@@ -42,29 +42,52 @@ final class AvroToJson {
 
     private void write(Schema schema) throws IOException {
         input.countValue();
+        if (isPlain && PlainAvro.converts(schema)) {
+            writePlain(schema);
+            return;
+        }
         switch (schema.getType()) {
             case NULL -> json.writeNull();
             case BOOLEAN -> json.writeBoolean(input.readByte() != 0);
             case INT, LONG -> json.writeNumber(input.readZigZag());
-            case FLOAT -> json.writeNumber(Float.intBitsToFloat(input.readFixed32()));
-            case DOUBLE -> json.writeNumber(Double.longBitsToDouble(input.readFixed64()));
+            case FLOAT -> writeFloating(Float.intBitsToFloat(input.readFixed32()));
+            case DOUBLE -> writeFloating(Double.longBitsToDouble(input.readFixed64()));
             case STRING -> json.writeString(input.readText(input.readZigZag()));
-            case BYTES -> writeBytes(schema, input.readZigZag());
-            case FIXED -> writeBytes(schema, schema.getFixedSize());
+            case BYTES -> writeBytes(input.readZigZag());
+            case FIXED -> writeBytes(schema.getFixedSize());
             case ENUM -> json.writeString(input.countName(choose(schema.getEnumSymbols())));
-            case UNION -> writeUnion(choose(schema.getTypes()));
+            case UNION -> writeUnion(schema);
             case RECORD, ARRAY, MAP -> writeContainer(schema);
         }
     }
 
-    private void writeBytes(Schema schema, long length) throws IOException {
-        byte[] bytes = input.readBytes(length);
-        if (isPlain && "decimal".equals(schema.getProp("logicalType")) && length > 0 && length <= MAX_DECIMAL_BYTES) {
-            int scale = schema.getObjectProp("scale") instanceof Integer digits ? digits : 0;
-            json.writeNumber(input.countName(new BigDecimal(new BigInteger(bytes), scale).toString()));
+    private void writePlain(Schema schema) throws IOException {
+        int start = input.position();
+        JsonNode stored =
+                switch (schema.getType()) {
+                    case BYTES -> new BinaryNode(input.readBytes(input.readZigZag()));
+                    case FIXED -> new BinaryNode(input.readBytes(schema.getFixedSize()));
+                    case STRING -> new TextNode(input.readText(input.readZigZag()));
+                    default -> new LongNode(input.readZigZag());
+                };
+        String text = PlainJson.text(PlainAvro.show(schema, stored));
+        input.countChars(Math.max(0, text.length() - (input.position() - start)));
+        json.writeRawValue(text);
+    }
+
+    private void writeFloating(Number number) throws IOException {
+        if (Double.isFinite(number.doubleValue())) {
+            json.writeNumber(number.toString());
+        } else if (isPlain) {
+            // In a union, "NaN" could also be a string.
+            json.writeRawValue(input.countName(PlainJson.text(PlainJson.raw(new TextNode(number.toString())))));
         } else {
-            json.writeString(new String(bytes, StandardCharsets.ISO_8859_1));
+            json.writeString(number.toString());
         }
+    }
+
+    private void writeBytes(long length) throws IOException {
+        json.writeString(new String(input.readBytes(length), StandardCharsets.ISO_8859_1));
     }
 
     private <T> T choose(List<T> choices) {
@@ -76,11 +99,12 @@ final class AvroToJson {
         return choices.get((int) index);
     }
 
-    private void writeUnion(Schema type) throws IOException {
+    private void writeUnion(Schema union) throws IOException {
+        Schema type = choose(union.getTypes());
         if (type.getType() == Schema.Type.NULL) {
             json.writeNull();
             return;
-        } else if (isPlain) {
+        } else if (isPlain && !PlainAvro.isAmbiguous(union)) {
             write(type);
             return;
         }

@@ -13,7 +13,7 @@ public final class BinaryInput {
     /** Values without any bytes, such as nulls in an array. */
     private static final int MAX_EMPTY_VALUES = 1_000_000;
 
-    private static final int MAX_DEPTH = 100;
+    static final int MAX_DEPTH = 100;
     private static final int VALUES_PER_CLOCK_CHECK = 256;
     /** A value takes a character or more, and a comma follows it. */
     private static final int MIN_VALUE_CHARS = 2;
@@ -54,7 +54,8 @@ public final class BinaryInput {
         return name;
     }
 
-    private void countChars(int chars) {
+    /** Must be called for other text that the schema adds, such as the zeros of a decimal with a large scale. */
+    void countChars(int chars) {
         limits.chars -= chars;
         if (limits.chars < 0) {
             throw new RecordFormatException("The decoding was cut off, because the record is too long as JSON");

@@ -1,7 +1,12 @@
 package io.barnabas.schema.serde;
 
+import static io.barnabas.schema.serde.RecordFormatException.mismatch;
+import static io.barnabas.schema.serde.RecordFormatException.require;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Map;
@@ -9,31 +14,48 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 import org.apache.avro.io.Encoder;
+import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.util.internal.Accessor;
 
 /**
- * Encodes values that are written in Avro's JSON encoding. Unlike Avro's own decoder, it names the place and the expected form of
- * a wrong value, and uses defaults for missing fields.
+ * Encodes values that are written in Avro's JSON encoding, or in the form of {@link PlainAvro}. Unlike Avro's own decoder, it names
+ * the place and the expected form of a wrong value, and uses defaults for missing fields.
  */
 final class JsonToAvro {
-    private static final int MAX_SHOWN_CHARS = 100;
     /** Defaults can repeat and contain each other, so a short text could stand for gigabytes. */
     private static final int MAX_DEFAULT_CHARS = 1 << 20;
 
     private final Encoder output;
-    private boolean isInDefault;
+    private final boolean isPlain;
+    private int defaultDepth;
     private long defaultChars;
 
-    JsonToAvro(Encoder output) {
+    private JsonToAvro(Encoder output, boolean isPlain) {
         this.output = output;
+        this.isPlain = isPlain;
+    }
+
+    /** @throws RecordFormatException if it is not a value of the schema */
+    static byte[] convert(Schema schema, JsonNode value, boolean isPlain) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            new JsonToAvro(EncoderFactory.get().directBinaryEncoder(bytes, null), isPlain).write(schema, value, "");
+        } catch (IOException e) {
+            throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
+        }
+        return bytes.toByteArray();
     }
 
     /** @param path the place of the value in the record, for errors */
-    void write(Schema schema, JsonNode value, String path) throws IOException {
-        if (isInDefault) {
-            // The path stands for the names of fields and the keys of maps, and limits the depth.
+    private void write(Schema schema, JsonNode given, String path) throws IOException {
+        // A schema has its defaults in Avro's encoding.
+        JsonNode value = isPlain && defaultDepth == 0 && PlainAvro.converts(schema)
+                ? PlainAvro.store(schema, given, path)
+                : given;
+        if (defaultDepth > 0) {
+            // The path stands for the names of fields and the keys of maps.
             defaultChars += path.length() + value.asText().length();
-            if (defaultChars > MAX_DEFAULT_CHARS) {
+            if (defaultChars > MAX_DEFAULT_CHARS || defaultDepth > BinaryInput.MAX_DEPTH) {
                 throw new RecordFormatException("The defaults of the missing fields are too large");
             }
         }
@@ -54,8 +76,12 @@ final class JsonToAvro {
                 require(value.isIntegralNumber() && value.canConvertToLong(), "a whole number of 64 bits", value, path);
                 output.writeLong(value.longValue());
             }
-            case FLOAT -> output.writeFloat((float) number(value, Float.isFinite(value.floatValue()), path));
-            case DOUBLE -> output.writeDouble(number(value, Double.isFinite(value.doubleValue()), path));
+            case FLOAT ->
+                output.writeFloat(
+                        number(value, Float.isFinite(value.floatValue()), path).floatValue());
+            case DOUBLE ->
+                output.writeDouble(number(value, Double.isFinite(value.doubleValue()), path)
+                        .doubleValue());
             case STRING -> {
                 require(value.isTextual(), "a string", value, path);
                 output.writeString(value.textValue());
@@ -63,7 +89,11 @@ final class JsonToAvro {
             case BYTES -> output.writeBytes(bytes(value, path));
             case FIXED -> {
                 byte[] bytes = bytes(value, path);
-                require(bytes.length == schema.getFixedSize(), schema.getFixedSize() + " characters", value, path);
+                require(
+                        bytes.length == schema.getFixedSize(),
+                        schema.getFixedSize() + (isPlain ? " bytes" : " characters"),
+                        given,
+                        path);
                 output.writeFixed(bytes);
             }
             case ENUM -> {
@@ -79,25 +109,13 @@ final class JsonToAvro {
         }
     }
 
-    private static void require(boolean condition, String expected, JsonNode value, String path) {
-        if (!condition) {
-            throw mismatch(expected, value, path);
-        }
-    }
-
-    private static RecordFormatException mismatch(String expected, JsonNode value, String path) {
-        String shown = value.toString();
-        return new RecordFormatException((path.isEmpty() ? "Expected " : "Field " + path.substring(1) + ": expected ")
-                + expected + ", but found "
-                + (shown.length() > MAX_SHOWN_CHARS ? shown.substring(0, MAX_SHOWN_CHARS) + "..." : shown));
-    }
-
-    private double number(JsonNode value, boolean isInRange, String path) {
+    private Number number(JsonNode given, boolean isInRange, String path) {
+        JsonNode value = isPlain && PlainJson.isRaw(given) ? given.get(PlainJson.RAW) : given;
         boolean isSpecial =
                 value.isTextual() && Set.of("NaN", "Infinity", "-Infinity").contains(value.textValue());
-        require(value.isNumber() || isSpecial, "a number", value, path);
-        require(isSpecial || isInRange || isInDefault, "a number in the range of its type", value, path);
-        return isSpecial ? Double.parseDouble(value.textValue()) : value.doubleValue();
+        require(given.isNumber() || isSpecial, "a number", given, path);
+        require(isSpecial || isInRange || defaultDepth > 0, "a number in the range of its type", value, path);
+        return isSpecial ? Double.valueOf(value.textValue()) : value.numberValue();
     }
 
     private static byte[] bytes(JsonNode value, String path) {
@@ -110,8 +128,13 @@ final class JsonToAvro {
     }
 
     private void writeUnion(Schema union, JsonNode value, String path) throws IOException {
-        if (isInDefault) {
+        if (defaultDepth > 0) {
             writeDefaultOfUnion(union, value, path);
+            return;
+        } else if (isPlain && !PlainAvro.isAmbiguous(union)) {
+            int branch = PlainAvro.branch(union, value, path);
+            output.writeIndex(branch);
+            write(union.getTypes().get(branch), value, path);
             return;
         }
         String type = value.isObject() && value.size() == 1 ? value.fieldNames().next() : null;
@@ -184,10 +207,9 @@ final class JsonToAvro {
                 write(field.schema(), fieldValue, path + "." + field.name());
             } else if (field.hasDefaultValue()) {
                 // Avro's own conversion of defaults has no limits.
-                boolean wasInDefault = isInDefault;
-                isInDefault = true;
+                defaultDepth++;
                 write(field.schema(), Accessor.defaultValue(field), path + "." + field.name());
-                isInDefault = wasInDefault;
+                defaultDepth--;
             } else {
                 throw new RecordFormatException("Field " + (path + "." + field.name()).substring(1) + " is missing");
             }

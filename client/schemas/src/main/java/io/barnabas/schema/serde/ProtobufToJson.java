@@ -19,7 +19,16 @@ public final class ProtobufToJson {
     /** No field has this number. */
     private static final int NO_GROUP = -1;
 
-    private ProtobufToJson() {}
+    private final boolean isPlain;
+
+    private ProtobufToJson(boolean isPlain) {
+        this.isPlain = isPlain;
+    }
+
+    /** The text for the console, with the forms of {@link PlainProtobuf}, and with numbers of 64 bits as numbers. */
+    static String plain(Descriptor message, BinaryInput input) {
+        return PlainJson.text(ProtobufScalars.withNumbers(new ProtobufToJson(true).message(message, message, input)));
+    }
 
     /** @throws RecordFormatException if the input is not such a message */
     public static JsonNode convert(Descriptor message, BinaryInput input) {
@@ -33,11 +42,18 @@ public final class ProtobufToJson {
      * @throws RecordFormatException if the input is not such a message
      */
     public static JsonNode convert(Descriptor message, Descriptor writer, BinaryInput input) {
-        return WellKnownTypes.simplify(message.getFullName(), fields(message, writer, input, NO_GROUP));
+        return new ProtobufToJson(false).message(message, writer, input);
+    }
+
+    private JsonNode message(Descriptor type, Descriptor writer, BinaryInput input) {
+        ObjectNode fields = fields(type, writer, input, NO_GROUP);
+        return isPlain
+                ? PlainProtobuf.show(type.getFullName(), fields, input)
+                : WellKnownTypes.simplify(type.getFullName(), fields);
     }
 
     /** @param group the number of the field whose end tag ends the message */
-    private static ObjectNode fields(Descriptor message, Descriptor writer, BinaryInput input, int group) {
+    private ObjectNode fields(Descriptor message, Descriptor writer, BinaryInput input, int group) {
         input.enter();
         ObjectNode object = JSON.objectNode();
         for (FieldDescriptor field : message.getFields()) {
@@ -88,19 +104,19 @@ public final class ProtobufToJson {
     }
 
     /** The value of a field that the record lacks. */
-    private static JsonNode absent(FieldDescriptor field, BinaryInput input) {
+    private JsonNode absent(FieldDescriptor field, BinaryInput input) {
         if (field.isRepeated()) {
             return isMap(field) ? JSON.objectNode() : JSON.arrayNode();
         }
         return switch (field.getJavaType()) {
-            case MESSAGE -> convert(field.getMessageType(), input.slice(0));
+            case MESSAGE -> message(field.getMessageType(), field.getMessageType(), input.slice(0));
             case ENUM -> constant(field, 0, input);
             default -> ProtobufScalars.absent(field.getType());
         };
     }
 
     /** A text can call any message an entry of a map. */
-    private static boolean isMap(FieldDescriptor field) {
+    static boolean isMap(FieldDescriptor field) {
         return field.isMapField()
                 && field.getMessageType().findFieldByNumber(1) != null
                 && field.getMessageType().findFieldByNumber(2) != null;
@@ -111,7 +127,7 @@ public final class ProtobufToJson {
         return constant == null ? JSON.numberNode(number) : JSON.textNode(input.countName(constant.getName()));
     }
 
-    private static void read(
+    private void read(
             FieldDescriptor field, FieldDescriptor written, int wireType, BinaryInput input, ObjectNode object) {
         String name = field.getJsonName();
         if (!object.has(name)) {
@@ -144,22 +160,22 @@ public final class ProtobufToJson {
         }
     }
 
-    private static void readEntry(Descriptor type, Descriptor writer, BinaryInput input, ObjectNode map) {
+    private void readEntry(Descriptor type, Descriptor writer, BinaryInput input, ObjectNode map) {
         ObjectNode entry = fields(type, writer, input, NO_GROUP);
         FieldDescriptor key = type.findFieldByNumber(1);
         FieldDescriptor value = type.findFieldByNumber(2);
         map.set(valueOrDefault(entry, key, input).asText(), valueOrDefault(entry, value, input));
     }
 
-    private static JsonNode valueOrDefault(ObjectNode entry, FieldDescriptor field, BinaryInput input) {
+    private JsonNode valueOrDefault(ObjectNode entry, FieldDescriptor field, BinaryInput input) {
         return entry.has(field.getJsonName()) ? entry.get(field.getJsonName()) : absent(field, input);
     }
 
-    private static JsonNode value(FieldDescriptor field, FieldDescriptor written, int wireType, BinaryInput input) {
+    private JsonNode value(FieldDescriptor field, FieldDescriptor written, int wireType, BinaryInput input) {
         input.countValue();
         checkEncoding(field, wireType);
         return switch (field.getType()) {
-            case MESSAGE -> convert(field.getMessageType(), written.getMessageType(), input.slice(input.readVarint()));
+            case MESSAGE -> message(field.getMessageType(), written.getMessageType(), input.slice(input.readVarint()));
             case GROUP -> fields(field.getMessageType(), written.getMessageType(), input, field.getNumber());
             case ENUM -> constant(field, (int) input.readVarint(), input);
             default -> ProtobufScalars.read(written.getType(), input);
@@ -173,7 +189,7 @@ public final class ProtobufToJson {
         }
     }
 
-    private static void skip(int tag, BinaryInput input) {
+    private void skip(int tag, BinaryInput input) {
         int wireType = WireFormat.getTagWireType(tag);
         switch (wireType) {
             case WireFormat.WIRETYPE_VARINT -> input.readVarint();

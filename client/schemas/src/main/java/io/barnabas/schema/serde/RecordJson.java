@@ -32,16 +32,16 @@ public final class RecordJson implements BiFunction<byte[], Boolean, String> {
     }
 
     /**
-     * Returns the JSON text.
+     * Returns the JSON text in the {@linkplain PlainJson plain form}.
      *
-     * @param isPlain whether it is for a filter: all numbers are numbers, and Avro's unions lack the names of their types
+     * @param isForFilter makes no difference: a filter sees what the page shows
      * @throws UncheckedIOException if the registry does not answer
      * @throws RuntimeException if the schema is unknown or does not fit, or if the record exceeds a limit
      */
     @Override
-    public String apply(byte[] data, Boolean isPlain) {
+    public String apply(byte[] data, Boolean isForFilter) {
         try {
-            return text.decode(data, isPlain).json();
+            return text.decode(data, true).json();
         } catch (SchemaRegistryException e) {
             if (e.isRetriable()) {
                 throw new UncheckedIOException(e.getMessage(), new IOException(e));

@@ -1,6 +1,5 @@
 package io.barnabas.schema.serde;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.InvalidSchemaException;
@@ -61,7 +60,7 @@ public final class RecordText {
         return decode(data, false);
     }
 
-    /** @param isPlain whether all numbers are numbers of JSON, and Avro's unions lack the names of their types */
+    /** @param isPlain whether to use the console's {@linkplain PlainJson plain form}, or that of Confluent's tools */
     Decoded decode(byte[] data, boolean isPlain) {
         if (!SchemaPrefix.isPresent(data)) {
             throw new RecordFormatException(
@@ -103,7 +102,8 @@ public final class RecordText {
 
     private String protobuf(ProtobufSchema schema, BinaryInput input, boolean isPlain) {
         Descriptor message = indexes.message(schema, MessageIndexes.read(input));
-        JsonNode json = ProtobufToJson.convert(message, input);
-        return (isPlain ? ProtobufScalars.withNumbers(json) : json).toString();
+        return isPlain
+                ? ProtobufToJson.plain(message, input)
+                : ProtobufToJson.convert(message, input).toString();
     }
 }

@@ -2,11 +2,10 @@ package io.barnabas.schema.serde;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.barnabas.common.SchemaEncoder;
 import io.barnabas.schema.InvalidSchemaException;
@@ -18,9 +17,12 @@ import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryClient.RegisteredSchema;
 import io.barnabas.schema.client.SchemaRegistryException;
+import io.barnabas.schema.json.ExactJson;
 import io.barnabas.schema.json.JsonValidator;
 import io.barnabas.schema.parser.SchemaParser;
 import io.barnabas.schema.protobuf.ProtobufSchema;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +30,7 @@ import org.apache.avro.Schema;
 
 /** Encodes the JSON that {@link RecordJson} shows, with the schemas of a registry. Thread-safe. */
 public final class RegistryEncoder implements SchemaEncoder {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+    private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
     /** The message indexes of the first message of a Protobuf file. */
@@ -137,7 +138,7 @@ public final class RegistryEncoder implements SchemaEncoder {
         return switch (target.schema().type()) {
             case AVRO -> {
                 Schema schema = ((AvroSchema) target.schema()).schema();
-                yield AvroFraming.payload(schema, AvroJson.fromJson(schema, text));
+                yield AvroFraming.payload(schema, JsonToAvro.convert(schema, value, true));
             }
             case JSON -> {
                 List<String> mismatches = JsonValidator.mismatches(target.text(), value);
@@ -146,16 +147,18 @@ public final class RegistryEncoder implements SchemaEncoder {
                 }
                 yield text.strip().getBytes(UTF_8);
             }
-            case PROTOBUF -> JsonToProtobuf.convert(target.message(messages), text);
+            case PROTOBUF -> JsonToProtobuf.convert(target.message(messages), value);
         };
     }
 
     private static JsonNode read(String text) {
         try {
-            return JSON.readValue(text, JsonNode.class);
+            return ExactJson.read(JSON.createParser(text));
         } catch (JsonProcessingException e) {
             throw new RecordFormatException(
                     "Enter it as JSON, in which a string has quotes: " + e.getOriginalMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
         }
     }
 

@@ -41,7 +41,7 @@ final class WellKnownTypes {
         return message.has(name) ? message.get(name) : message;
     }
 
-    private static JsonNode timestamp(ObjectNode message) {
+    static JsonNode timestamp(ObjectNode message) {
         try {
             return JSON.textNode(Instant.ofEpochSecond(
                             message.path("seconds").asLong(),
@@ -53,7 +53,7 @@ final class WellKnownTypes {
         }
     }
 
-    private static JsonNode duration(ObjectNode message) {
+    static JsonNode duration(ObjectNode message) {
         // A schema can declare its own Duration, with a text such as 1e999999999 as its seconds.
         BigDecimal seconds = BigDecimal.valueOf(message.path("seconds").asLong())
                 .add(BigDecimal.valueOf(message.path("nanos").asLong(), NANO_DIGITS))
@@ -64,7 +64,7 @@ final class WellKnownTypes {
     }
 
     /** A value has one field, whose name is its type. */
-    private static JsonNode value(ObjectNode message) {
+    static JsonNode value(ObjectNode message) {
         if (message.isEmpty() || message.has("nullValue")) {
             return JSON.nullNode();
         }

@@ -202,7 +202,7 @@ class RecordTextTest {
                     """
             AVRO | {'type':'array','items':{'type':'record','name':'R','fields':[{'name':'LONG','type':'null'}]}} | c03e | `` | 00
             AVRO | {'type':'array','items':{'type':'enum','name':'E','symbols':['LONG']}} | c03e | 00 | 00
-            AVRO | {'type':'array','items':[{'type':'fixed','name':'LONG','size':0}]} | c03e | 00 | 00
+            AVRO | {'type':'array','items':[{'type':'fixed','name':'LONG','size':0},'bytes']} | c03e | 00 | 00
             AVRO | {'type':'array','items':'null'} | 80ea49 | `` | 00
             PROTOBUF | syntax='proto3'; message M { repeated M m = 1; int32 LONG = 2; } | 00 | 0a00 | ``
             PROTOBUF | syntax='proto3'; message M { repeated M m = 1; optional int32 LONG = 2; } | 00 | 0a021001 | ``

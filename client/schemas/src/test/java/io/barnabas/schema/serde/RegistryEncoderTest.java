@@ -119,15 +119,39 @@ class RegistryEncoderTest {
             JSON     | {"id":1,"note":"A"}       | regex pattern
             JSON     | {"id":1,"at":"yesterday"} | date-time
             JSON     | {"id":1} {}               | Enter it as JSON
-            PROTOBUF | {"id":-1}                 | Out of range
+            PROTOBUF | {"id":-1}                 | Field id: expected a value of the type uint32
             PROTOBUF | {"di":1}                  | Cannot find field
-            PROTOBUF | {"id":"1e500000000"}      | exponent
+            PROTOBUF | {"id":"1e500000000"}      | Field id: expected a value of the type uint32
+            JSON     | {"id":1e500000000}        | exponent of the field /id
             """)
     void shouldNameTheSchemaAndTheMismatch(String type, String json, String reason) {
         setLatest(schema(7, type, SCHEMAS.get(type)));
 
         assertRefused(reason, () -> encode(null, json));
         assertRefused("schema 7 (version 2 of orders-value)", () -> encode(null, json));
+    }
+
+    @Test
+    void shouldStoreADecimalAsANumberAndShowWhatIsStored() {
+        setLatest(schema(
+                7,
+                "AVRO",
+                "[\"null\", {\"type\": \"bytes\", \"logicalType\": \"decimal\", \"precision\": 9, \"scale\": 2}]"));
+
+        assertEquals("0000000007 020404e2", hex(encode(null, "\"12.50\"")));
+        assertEquals("12.50", encode(null, "12.5").json());
+    }
+
+    @Test
+    void shouldValidateAllDigitsOfANumber() {
+        setLatest(schema(7, "JSON", "{\"maximum\": 92233720368547758.07, \"multipleOf\": 0.01}"));
+
+        assertEquals(
+                "92233720368547758.07", encode(null, "92233720368547758.07").json());
+        assertRefused("maximum", () -> encode(null, "92233720368547758.08"));
+        assertRefused("multiple", () -> encode(null, "1.0000000000000000001"));
+        setLatest(schema(8, "JSON", "{\"multipleOf\": 1e-500000000}"));
+        assertRefused("exponent", () -> encode(null, "1"));
     }
 
     @Test

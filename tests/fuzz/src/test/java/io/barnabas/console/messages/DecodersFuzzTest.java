@@ -125,6 +125,9 @@ class DecodersFuzzTest {
         List<byte[]> seeds = new ArrayList<>(Batches.seeds());
         for (String seed : List.of(
                 "A" + AVRO + "\0" + "\4\0\2\0\0f\0\1\0" + "\2\2k\2v\0" + "f\0\1",
+                "A{\"type\":\"bytes\",\"logicalType\":\"decimal\",\"precision\":9,\"scale\":2}\0ab",
+                "A[\"string\",{\"type\":\"long\",\"logicalType\":\"timestamp-micros\"}]\0\2\1",
+                "Pimport 'confluent/type/decimal.proto';message M{optional confluent.type.Decimal d=1;}\0\0\12\5\12\1a\30\2",
                 "A\"bytes\"\0abc",
                 "J{\"type\":\"object\",\"properties\":{\"a\":{\"$ref\":\"#\"}}}\0{\"a\":{}}",
                 "P" + PROTOBUF + "\0" + "\0" + "\12\0" + "\22\5\12\1k\20\0" + "\32\2\1\2" + "\42\1b",
