@@ -82,7 +82,6 @@
     <flink.version>2.2.1</flink.version>
     <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
     <google-common-protos.version>2.63.1</google-common-protos.version>
-    <gson.version>2.13.2</gson.version>
     <!-- config/components/plugins.xml must have the same version. -->
     <jackson.version>2.23.1</jackson.version>
     <!-- The last release that runs on JDK 17. -->

@@ -40,7 +40,7 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
 
-    <!-- Only the console needs these, to filter, to validate JSON and to convert it to Protobuf. The distribution puts them into libs/schemas. -->
+    <!-- Only the console needs these, to filter and to validate JSON. The distribution puts them into libs/schemas. -->
     <dependency>
       <groupId>dev.cel</groupId>
       <artifactId>cel</artifactId>
@@ -50,31 +50,6 @@
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
-      <version>${protobuf.version}</version>
-      <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- The JSON parser of protobuf-java-util, which names an old version. -->
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-      <version>${gson.version}</version>
-      <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.google.errorprone</groupId>
