@@ -35,6 +35,7 @@
     <summary>Examples of filters</summary>
     <dl>
       <dt><code>value.amount >= 9.99 && value.state != "paid"</code></dt><dd>fields of JSON, Avro and Protobuf</dd>
+      <dt><code>value.paidAt > timestamp("2026-01-31T08:15:00Z")</code></dt><dd>a field with a time or a date</dd>
       <dt><code>value.country in ["PT", "ES"] || !has(value.country)</code></dt><dd>one of several values, or no such field</dd>
       <dt><code>value.items.exists(item, item.count > 5)</code></dt><dd>any element of a list</dd>
       <dt><code>value.email.matches("(?i)@example[.]com$")</code></dt><dd>also contains, startsWith and endsWith</dd>
@@ -42,7 +43,7 @@
       <dt><code>timestamp > timestamp("2026-01-31T08:15:00Z")</code></dt><dd>also partition and offset</dd>
       <dt><code>value == null</code></dt><dd>tombstones</dd>
     </dl>
-    <small>The language is CEL. Leave out the type that Avro shows in a union: <code>value.city</code> finds <code>"city": {"string": "Lisbon"}</code>.
+    <small>The language is CEL. Fields have the form that this page shows.
       To share a search, copy the address of this page.</small>
   </details>
 </form>
