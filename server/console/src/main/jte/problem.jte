@@ -7,4 +7,7 @@
   @if(!problem.command().isEmpty())
     <pre><code>${problem.command()}</code></pre>
   @endif
+  @for(var effect : problem.effects())
+    @template.problem(problem = effect)
+  @endfor
 </details>

@@ -9,8 +9,13 @@ import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Problem;
 import io.barnabas.metadata.LeaderProbe;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -32,6 +37,8 @@ final class PartitionProblems {
     private final Commands commands;
     private final Predicate<String> isVisible;
     private final List<Problem> problems = new ArrayList<>();
+    /** The problems that each stopped broker causes. A broker with an entry has a part in an outage, also if its list is empty. */
+    private final Map<Integer, List<Problem>> effects = new HashMap<>();
 
     private PartitionProblems(
             MetadataImage metadata, PartitionSurvey survey, Commands commands, Predicate<String> isVisible) {
@@ -42,7 +49,7 @@ final class PartitionProblems {
     }
 
     /**
-     * Finds the problems, the worst ones first.
+     * Finds the problems, causes before their effects.
      *
      * @param isVisible whether the user may see a topic
      * @param minInSync returns min.insync.replicas of a topic. It may block
@@ -58,10 +65,11 @@ final class PartitionProblems {
             List<LeaderProbe.Failure> unserved) {
         PartitionProblems found = new PartitionProblems(metadata, survey, commands, isVisible);
         found.addMissingController();
+        int first = found.problems.size();
         found.addPartitionsWithoutLeader(leaderless);
         unserved.forEach(found::addUnserved);
         found.addRefusedWrites(minInSync);
-        found.addStoppedBrokers();
+        found.problems.addAll(first, found.stoppedBrokers());
         found.addReplicasThatCatchUp();
         found.addSingleCopies();
         found.addImbalance();
@@ -89,7 +97,8 @@ final class PartitionProblems {
                 .filter(partition -> isVisible.test(partition.topic()))
                 .toList();
         List<Problem> explained = leaderless.find(metadata, visible, commands);
-        problems.add(new Problem(
+        List<Problem> outage = new ArrayList<>();
+        outage.add(new Problem(
                 true,
                 partitions(lost.count()) + " without a leader",
                 "Clients cannot read or write " + names(lost.named(), lost.count())
@@ -99,7 +108,23 @@ final class PartitionProblems {
                                 : "")
                         + "This command lists the partitions and their brokers:",
                 commands.of("kafka-topics", "--describe --unavailable-partitions")));
-        problems.addAll(explained);
+        outage.addAll(explained);
+        addOutage(lost.named(), outage);
+    }
+
+    /** Files the problems under a stopped broker if it explains all the partitions. Otherwise they stand alone. */
+    private void addOutage(List<TopicPartition> partitions, List<Problem> outage) {
+        Set<Integer> causes = new TreeSet<>(survey.loads().keySet());
+        for (TopicPartition name : partitions) {
+            PartitionImage partition = metadata.partition(name);
+            List<Integer> stopped = partition.replicas().stream()
+                    .filter(id -> !metadata.brokers().containsKey(id))
+                    .toList();
+            stopped.forEach(id -> effects.putIfAbsent(id, new ArrayList<>()));
+            // An offline replica on a running broker has another cause, such as a failed disk.
+            causes.retainAll(stopped.containsAll(partition.offlineReplicas()) ? stopped : List.of());
+        }
+        (causes.size() == 1 ? effects.get(causes.iterator().next()) : problems).addAll(outage);
     }
 
     private void addUnserved(LeaderProbe.Failure failure) {
@@ -142,17 +167,20 @@ final class PartitionProblems {
                     .forEach(refusing::add);
         }
         if (!refusing.isEmpty()) {
-            problems.add(new Problem(
-                    true,
-                    partitions(refusing.size()) + " with too few replicas in sync",
-                    "Producers with acks=all cannot write to " + names(refusing, refusing.size())
-                            + ", because fewer replicas are in sync than min.insync.replicas. Start brokers that do not"
-                            + " run, and wait until their replicas have caught up. This command lists the partitions:",
-                    commands.of("kafka-topics", "--describe --under-min-isr-partitions")));
+            addOutage(
+                    refusing,
+                    List.of(new Problem(
+                            true,
+                            partitions(refusing.size()) + " with too few replicas in sync",
+                            "Producers with acks=all cannot write to " + names(refusing, refusing.size())
+                                    + ", because fewer replicas are in sync than min.insync.replicas. Start brokers that do not"
+                                    + " run, and wait until their replicas have caught up. This command lists the partitions:",
+                            commands.of("kafka-topics", "--describe --under-min-isr-partitions"))));
         }
     }
 
-    private void addStoppedBrokers() {
+    private List<Problem> stoppedBrokers() {
+        List<Problem> stopped = new ArrayList<>();
         survey.loads().forEach((id, load) -> {
             if (!metadata.brokers().containsKey(id)) {
                 String advice = load.withoutLeader() == 0
@@ -160,15 +188,21 @@ final class PartitionProblems {
                                 + ": it copies the messages from the others."
                         : "Do not start an empty broker with its id before you have checked its partitions. "
                                 + costOfEmptyReplicas(load.withoutLeader());
-                problems.add(new Problem(
-                        false,
+                boolean isOutage = effects.containsKey(id);
+                stopped.add(new Problem(
+                        isOutage,
                         "Broker " + id + " is not running",
                         "It has a replica of " + partitions(load.replicas())
-                                + ". They tolerate fewer failures until it is back. " + advice
+                                + (isOutage
+                                        ? ". Clients are affected as listed below. "
+                                        : ". They tolerate fewer failures until it is back. ")
+                                + advice
                                 + " To start it on its machine, with its data:",
-                        "bin/kafka-server-start.sh -daemon config/server.properties"));
+                        "bin/kafka-server-start.sh -daemon config/server.properties",
+                        effects.getOrDefault(id, List.of())));
             }
         });
+        return stopped;
     }
 
     /** Explains the risk of a broker that returns without its data while some of its partitions have no leader. */
@@ -225,8 +259,9 @@ final class PartitionProblems {
             problems.add(new Problem(
                     false,
                     "The brokers have uneven work",
-                    partitions(survey.ledByOthers()) + " of " + Format.count(survey.partitions())
-                            + " are not led by their preferred broker, for example because it was restarted. The controller"
+                    Format.count(survey.ledByOthers()) + " of " + partitions(survey.partitions())
+                            + (survey.ledByOthers() == 1 ? " is not led by its" : " are not led by their")
+                            + " preferred broker, for example because it was restarted. The controller"
                             + " changes this every few minutes if auto.leader.rebalance.enable is true. To change it now:",
                     commands.of("kafka-leader-election", "--election-type preferred --all-topic-partitions")));
         }

@@ -1,6 +1,7 @@
 package io.barnabas.console.page;
 
 import io.barnabas.metadata.ReportedProblem;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -10,8 +11,13 @@ import java.util.function.Predicate;
  * @param title what is wrong, in a few words
  * @param explanation what it means, and what to do
  * @param command does it, or shows more; can be empty
+ * @param effects the problems that this one causes
  */
-public record Problem(boolean isSevere, String title, String explanation, String command) {
+public record Problem(boolean isSevere, String title, String explanation, String command, List<Problem> effects) {
+    public Problem(boolean isSevere, String title, String explanation, String command) {
+        this(isSevere, title, explanation, command, List.of());
+    }
+
     /**
      * Converts a problem that brokers have reported.
      *

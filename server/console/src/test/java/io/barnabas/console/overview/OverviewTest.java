@@ -125,4 +125,10 @@ class OverviewTest {
         assertShows("30 problems", "Title 3 Text 26 more Critical Title 4", "Title 29");
         assertEquals(2, Html.of(show()).split("<details open", -1).length);
     }
+
+    @Test
+    void shouldCountACauseWithItsEffectsAsOneProblem() {
+        problems.add(new Problem(true, "Cause", "Text", "", List.of(new Problem(true, "Effect", "Advice", ""))));
+        assertShows("1 problem Critical Cause Text Critical Effect Advice");
+    }
 }

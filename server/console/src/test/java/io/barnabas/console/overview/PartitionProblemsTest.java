@@ -63,6 +63,14 @@ class PartitionProblemsTest {
                 unserved);
     }
 
+    /** The effects of the only problem, which is that broker 3 has stopped. */
+    private List<Problem> effects(FakeMetadata metadata, int minInSync) {
+        List<Problem> problems = find(metadata, minInSync);
+        assertEquals(List.of("Broker 3 is not running"), titles(problems));
+        assertTrue(problems.get(0).isSevere());
+        return problems.get(0).effects();
+    }
+
     private static List<String> titles(List<Problem> problems) {
         return problems.stream().map(Problem::title).toList();
     }
@@ -119,8 +127,8 @@ class PartitionProblemsTest {
     @Test
     void shouldSayThatProducersCannotWrite() {
         FakeMetadata metadata = new FakeMetadata(1, 1).with("orders", 0, 1, List.of(1, 3), List.of(1));
-        List<Problem> problems = find(metadata, 2);
-        assertEquals(List.of("1 partition with too few replicas in sync", "Broker 3 is not running"), titles(problems));
+        List<Problem> problems = effects(metadata, 2);
+        assertEquals(List.of("1 partition with too few replicas in sync"), titles(problems));
         assertTrue(problems.get(0).isSevere());
     }
 
@@ -129,15 +137,15 @@ class PartitionProblemsTest {
         FakeMetadata lost = new FakeMetadata(1, 1).with("orders", 0, -1, List.of(3), List.of(3));
         assertEquals(
                 "bin/kafka-topics.sh --bootstrap-server host:9092 --describe --unavailable-partitions",
-                find(lost, 1).get(0).command());
+                effects(lost, 1).get(0).command());
         assertEquals(
                 "bin/kafka-topics.sh --bootstrap-server host:9092 --describe --topic orders",
-                find(lost, 1).get(1).command());
+                effects(lost, 1).get(1).command());
         FakeMetadata replaceable = new FakeMetadata(1, 1).with("orders", 7, -1, List.of(3, 1), List.of(3));
         assertEquals(
                 "bin/kafka-leader-election.sh --bootstrap-server host:9092 --election-type unclean --topic orders"
                         + " --partition 7",
-                find(replaceable, 1).get(1).command());
+                effects(replaceable, 1).get(1).command());
     }
 
     @Test
@@ -150,10 +158,16 @@ class PartitionProblemsTest {
         List<Problem> problems = find(metadata, 2);
 
         assertEquals(3, requested.size());
-        assertEquals("10 partitions without a leader", problems.get(0).title());
-        assertTrue(problems.get(0).explanation().contains("only the first"));
-        assertEquals("orders-0 waits for broker 2 or 3", problems.get(1).title());
-        assertTrue(problems.get(1).explanation().contains("from offset 400 on"), problems::toString);
+        assertEquals(
+                List.of(
+                        "Broker 2 is not running",
+                        "Broker 3 is not running",
+                        "10 partitions without a leader",
+                        "orders-0 waits for broker 2 or 3"),
+                titles(problems).subList(0, 4));
+        assertTrue(problems.stream().allMatch(Problem::isSevere), "the page sorts by severity");
+        assertTrue(problems.get(2).explanation().contains("only the first"));
+        assertTrue(problems.get(3).explanation().contains("from offset 400 on"), problems::toString);
     }
 
     @Test
@@ -162,7 +176,7 @@ class PartitionProblemsTest {
         stored = new CompletableFuture<>();
         cluster.silent.add(1);
 
-        Problem problem = find(new FakeMetadata(1, 1).with("orders", 0, -1, List.of(3, 1), List.of(3)), 2)
+        Problem problem = effects(new FakeMetadata(1, 1).with("orders", 0, -1, List.of(3, 1), List.of(3)), 2)
                 .get(1);
 
         assertEquals("orders-0 has no leader", problem.title());
@@ -174,7 +188,7 @@ class PartitionProblemsTest {
         FakeMetadata metadata = new FakeMetadata(1, 1)
                 .with("secret", 0, -1, List.of(3, 1), List.of(3))
                 .with("orders", 0, -1, List.of(3), List.of(3));
-        Problem problem = find(metadata, 1).get(0);
+        Problem problem = effects(metadata, 1).get(0);
         assertEquals("2 partitions without a leader", problem.title());
         assertTrue(problem.explanation().contains("orders-0 and 1 more"), problem::explanation);
         assertFalse(find(metadata, 1).toString().contains("secret"));
@@ -191,6 +205,7 @@ class PartitionProblemsTest {
         FakeMetadata metadata = new FakeMetadata(3, 1, 2).with("orders", 0, 1, List.of(2, 1), List.of(2, 1));
         assertEquals(
                 List.of("The cluster has no controller", "The brokers have uneven work"), titles(find(metadata, 1)));
+        assertTrue(find(metadata, 1).get(1).explanation().startsWith("1 of 1 partition is not led by its "));
     }
 
     @Test
@@ -199,7 +214,7 @@ class PartitionProblemsTest {
         assertTrue(find(metadata, 1).get(0).explanation().contains("start a new broker with broker.id=3"));
 
         String advice = find(metadata.with("orders", 1, -1, List.of(3, 1), List.of(3)), 1)
-                .get(2)
+                .get(0)
                 .explanation();
 
         assertFalse(advice.contains("start a new broker"), advice);
@@ -220,5 +235,12 @@ class PartitionProblemsTest {
                 titles(problems),
                 "it does not catch up");
         assertFalse(problems.get(1).command().contains("unclean"), "it cannot be elected");
+    }
+
+    @Test
+    void shouldNotBlameAStoppedBrokerForAFailedDisk() {
+        FakeMetadata metadata = new FakeMetadata(1, 1).with("orders", 0, -1, List.of(1, 3), List.of(1), 1, 3);
+
+        assertTrue(titles(find(metadata, 1)).contains("1 partition without a leader"));
     }
 }
