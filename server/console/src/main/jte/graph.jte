@@ -1,4 +1,4 @@
-@import io.barnabas.console.history.Graph
+@import io.barnabas.console.page.Graph
 @param Graph graph
 @param String title = null
 <%-- With a title, all names share one graph. --%>

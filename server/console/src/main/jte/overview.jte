@@ -1,4 +1,4 @@
-@import io.barnabas.console.history.Measure
+@import io.barnabas.console.page.Measure
 @import io.barnabas.console.overview.Overview
 @import io.barnabas.console.page.Format
 @import io.barnabas.console.page.Frame

@@ -4,6 +4,8 @@ import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Frame;
+import io.barnabas.console.page.Graph;
+import io.barnabas.console.page.Measure;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Templates;

@@ -1,6 +1,8 @@
 package io.barnabas.console.history;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.barnabas.console.page.Graph;
+import io.barnabas.console.page.Measure;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -11,6 +11,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.page.Measure;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.link.BrokerClient;

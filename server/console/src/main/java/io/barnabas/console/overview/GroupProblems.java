@@ -1,8 +1,8 @@
 package io.barnabas.console.overview;
 
-import io.barnabas.console.history.Graph;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
+import io.barnabas.console.page.Graph;
 import io.barnabas.console.page.Problem;
 import java.util.ArrayList;
 import java.util.List;

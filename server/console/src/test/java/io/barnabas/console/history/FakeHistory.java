@@ -1,5 +1,6 @@
 package io.barnabas.console.history;
 
+import io.barnabas.console.page.Measure;
 import java.util.Map;
 
 /** Makes a history for tests in other packages. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.page.Html;
+import io.barnabas.console.page.Measure;
 import io.barnabas.console.page.Templates;
 import java.util.Map;
 import java.util.Set;

@@ -3,6 +3,8 @@ package io.barnabas.console.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.console.page.Graph;
+import io.barnabas.console.page.Measure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.barnabas.console.overview;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.console.history.Graph;
-import io.barnabas.console.history.Measure;
 import io.barnabas.console.page.Commands;
+import io.barnabas.console.page.Graph;
+import io.barnabas.console.page.Measure;
 import io.barnabas.console.page.Problem;
 import java.util.ArrayList;
 import java.util.List;

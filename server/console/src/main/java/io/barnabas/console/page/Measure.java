@@ -1,4 +1,4 @@
-package io.barnabas.console.history;
+package io.barnabas.console.page;
 
 /** A quantity that the history records. */
 public enum Measure {

@@ -1,4 +1,4 @@
-package io.barnabas.console.history;
+package io.barnabas.console.page;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ public record Graph(Measure measure, List<String> names, List<Point> points) {
      * @param values one value for each name, in their order; NaN if unknown
      */
     public record Point(long timeMs, float[] values) {
-        static Point unknown(long timeMs, int names) {
+        public static Point unknown(long timeMs, int names) {
             float[] values = new float[names];
             Arrays.fill(values, Float.NaN);
             return new Point(timeMs, values);
@@ -44,7 +44,7 @@ public record Graph(Measure measure, List<String> names, List<Point> points) {
         }
     }
 
-    static String minute(long timeMs) {
+    public static String minute(long timeMs) {
         return MINUTE.format(Instant.ofEpochMilli(timeMs));
     }
 
