@@ -284,9 +284,22 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "Group {{ $labels.consumergroup }} falls behind in topic {{ $labels.topic }}: {{ $value | humanize }} messages"
+          summary: "Group {{ $labels.consumergroup }} falls behind in topic {{ $labels.topic }}: at least {{ $value | humanize }} messages"
           description: >-
             The consumers are slower than the producers, or they have stopped. To see them:
+            bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group {{ $labels.consumergroup }}
+            (for a share group, use kafka-share-groups.sh)
+
+      - alert: KafkaConsumersDoNotCommit
+        expr: >-
+          (kafka_consumergroup_messages_without_commit > 1000 and changes(kafka_consumergroup_messages_without_commit[10m]) > 0)
+          and on (job, consumergroup) (sum by (job, consumergroup) (kafka_consumergroup_members) > 0)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.consumergroup }} has no commit yet in partitions of topic {{ $labels.topic }} with {{ $value | humanize }} messages"
+          description: >-
+            Its lag leaves out these messages. The consumers are stuck, or they keep their offsets elsewhere. To see them:
             bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group {{ $labels.consumergroup }}
             (for a share group, use kafka-share-groups.sh)
 
@@ -297,7 +310,7 @@ groups:
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "Group {{ $labels.consumergroup }} has no consumers, but {{ $value | humanize }} unread messages in topic {{ $labels.topic }}"
+          summary: "Group {{ $labels.consumergroup }} has no consumers, but at least {{ $value | humanize }} unread messages in topic {{ $labels.topic }}"
           description: >-
             Start the consumers. To delete a group that nobody needs:
             bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --delete --group {{ $labels.consumergroup }}

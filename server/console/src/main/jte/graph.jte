@@ -7,7 +7,7 @@
   <thead><tr><th>Time (UTC)</th>@for(var name : graph.names())<th class="number">@if(graph.isPerName())<a href="${graph.address(name)}">${name}</a>@else${name}@endif</th>@endfor</tr></thead>
   <tbody>
   @for(var point : graph.points())
-    <tr><td><time datetime="${point.iso()}">${point.minute()}</time></td>@for(float value : point.values())<td class="number">${Graph.text(value)}</td>@endfor</tr>
+    <tr><td><time datetime="${point.iso()}">${point.minute()}</time></td>@for(int i = 0; i < point.values().length; i++)<td class="number">${point.qualifier(i)}${Graph.text(point.values()[i])}</td>@endfor</tr>
   @endfor
   </tbody>
 </table>

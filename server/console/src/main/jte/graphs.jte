@@ -39,7 +39,7 @@
       @endif
       <h2>Groups that lag most</h2>
       @if(page.groups().names().isEmpty())
-        <p class="empty">No consumer group was behind in this time.</p>
+        <p class="empty">No consumer group was known to be behind in this time.</p>
       @else
         @template.graph(graph = page.groups())
       @endif

@@ -48,11 +48,14 @@
     <dl class="facts">
       <div><dt>Type</dt><dd>${page.type()}</dd></div>
       <div><dt>State</dt><dd>${page.state()}</dd></div>
-      <div><dt>Lag</dt><dd>${page.lag()}<small>messages</small></dd></div>
+      <div><dt>Lag</dt><dd>${page.lag().text()}<small>messages</small></dd></div>
       <div><dt>Time lag</dt><dd>${page.timeLag().isEmpty() ? "unknown" : page.timeLag()}<small>oldest unread message</small></dd></div>
       <div><dt>Members</dt><dd>${page.memberCount()}</dd></div>
       <div><dt>Coordinator</dt><dd>Broker ${page.coordinator()}</dd></div>
     </dl>
+    @if(!page.withoutCommit().isEmpty())
+      <p><mark>Incomplete</mark> ${page.withoutCommit()}</p>
+    @endif
     @if(!page.members().isEmpty())
       <h2>Members</h2>
       <table>

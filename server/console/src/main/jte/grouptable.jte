@@ -16,7 +16,7 @@
   @for(var group : rows)
     <tr>
       <td><a href="${group.address()}">${group.id()}</a></td>
-      <td class="number">${group.lag().text()}</td>
+      <td class="number">${group.lag().text()}@if(!group.lag().note().isEmpty())<br><mark>${group.lag().note()}</mark>@endif</td>
       <td class="number">${group.timeLag().text()}</td>
       <td class="number">${group.members()}</td>
       <td>

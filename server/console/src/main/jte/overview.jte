@@ -131,7 +131,7 @@
           <header><h2>Groups that lag most</h2> <a href="/groups">All groups</a></header>
           @template.ranking(rows = page.groups(), name = "Group", value = "Lag", empty = @`
             @if(page.hasGroups())
-              <p>${sampledMs == 0 ? "There are no values yet." : "No consumer group is behind."}</p>
+              <p>${sampledMs == 0 ? "There are no values yet." : page.knowsAllLags() ? "No consumer group is behind." : "The lag of some groups is unknown."}</p>
             @else
               <p>There is no consumer group yet. To start one:</p> <pre><code>${consume}</code></pre>
             @endif

@@ -44,6 +44,8 @@ tests:
       - {series: 'kafka_log_directory_total_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 1000+0x60}
       - {series: 'kafka_consumergroup_lag_sum{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+10x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="g"}', values: 0+0x60}
+      - {series: 'kafka_consumergroup_messages_without_commit{job="kafka",instance="b2",consumergroup="stuck",topic="t"}', values: 2000+10x60}
+      - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="stuck"}', values: 1+0x60}
       - {series: 'kafka_server_sharepartitionmetrics_archivingmessagecount{job="kafka",instance="b2",group="s",topic="t",partition="0"}', values: 3+0x60}
       - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",listener="SSL",subject="CN=b2"}', values: 864000+0x60}
       - {series: 'up{job="zookeeper",instance="z1"}', values: 0+0x60}
@@ -83,6 +85,7 @@ tests:
           - {labels: '{alertname="KafkaFileDescriptorsLow"}', value: 1}
           - {labels: '{alertname="KafkaFileDescriptorsExhausted"}', value: 1}
           - {labels: '{alertname="KafkaConsumerLagGrows"}', value: 1}
+          - {labels: '{alertname="KafkaConsumersDoNotCommit"}', value: 1}
           - {labels: '{alertname="KafkaConsumersMissing"}', value: 1}
           - {labels: '{alertname="KafkaDeadLettersNotWritten"}', value: 1}
           - {labels: '{alertname="KafkaRefusalsForLackOfHeap"}', value: 2}
@@ -130,6 +133,7 @@ tests:
       - {series: 'kafka_log_directory_total_bytes{job="kafka",instance="b2",logDirectory="/d"}', values: 1000+0x60}
       - {series: 'kafka_consumergroup_lag_sum{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+0x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="g"}', values: 1+0x60}
+      - {series: 'kafka_consumergroup_messages_without_commit{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+0x60}
       - {series: 'kafka_server_sharepartitionmetrics_archivingmessagecount{job="kafka",instance="b2",group="s",topic="t",partition="0"}', values: 0+0x60}
       - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",listener="SSL",subject="CN=b2"}', values: 8640000+0x60}
       - {series: 'up{job="zookeeper",instance="z1"}', values: 1+0x60}

@@ -123,8 +123,10 @@ public final class ConsoleListener implements HttpListener {
     private void addMonitoring(BrokerView broker, PartitionOffsets offsets, Access access) {
         GroupLag groups = closeLater(new GroupLag(
                 new CoordinatedGroups(
-                        broker.broker().groupCoordinator(), broker.broker().shareProgress()),
-                partitions -> offsets.find(partitions, PartitionOffsets.LATEST),
+                        broker.broker().groupCoordinator(),
+                        broker.broker().shareProgress(),
+                        broker.broker().metadataCache()::image),
+                offsets::find,
                 broker.time()));
         MetricsPage metrics = new MetricsPage(broker, groups);
         Response ok = Response.text(200, "OK");

@@ -101,6 +101,16 @@ final class OffsetReset implements Action {
             notes.add("Not all leaders answer. So this leaves out "
                     + Format.count(committed.size() - targets.size(), "partition") + ".");
         }
+        int withoutCommit = committed.keySet().stream()
+                        .map(TopicPartition::topic)
+                        .distinct()
+                        .mapToInt(groups::partitionCount)
+                        .sum()
+                - committed.size();
+        if (withoutCommit > 0 && request.parameter("partition").isEmpty()) {
+            notes.add("This leaves out " + Format.count(withoutCommit, "partition")
+                    + " with no commit yet. There, the consumers start as auto.offset.reset says.");
+        }
         return new ActionPlan(
                 Subject.of(ApiKeys.OFFSET_COMMIT, ResourceType.GROUP, group),
                 "Reset " + Format.count(changes.size(), "offset") + " of group " + group,

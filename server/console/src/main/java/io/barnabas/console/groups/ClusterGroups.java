@@ -147,6 +147,16 @@ public final class ClusterGroups {
         return metadata.get().partition(tp.topic(), tp.partition()) != null;
     }
 
+    /** The number of a topic's partitions; 0 if it is gone. */
+    public int partitionCount(String topic) {
+        TopicImage image = metadata.get().topic(topic);
+        return image == null ? 0 : image.partitionCount();
+    }
+
+    MissingCommits missingCommits() {
+        return new MissingCommits(metadata.get());
+    }
+
     /** The states and members of groups of all types. A group that does not exist is {@code Dead}. */
     public Map<String, GroupDescription> describe(Collection<String> ids) {
         Map<String, GroupDescription> described = new HashMap<>();

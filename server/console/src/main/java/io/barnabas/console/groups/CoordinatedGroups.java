@@ -7,9 +7,11 @@ import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import io.barnabas.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.feature.share.coordinator.ShareProgress;
+import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,11 +36,15 @@ public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
 
     private final GroupCoordinator coordinator;
     private final ShareProgress shares;
+    private final Supplier<MetadataImage> metadata;
     private boolean exceeded;
 
-    public CoordinatedGroups(GroupCoordinator coordinator, ShareProgress shares) {
+    private record Group(GroupDescription description, List<GroupOffset> offsets) {}
+
+    public CoordinatedGroups(GroupCoordinator coordinator, ShareProgress shares, Supplier<MetadataImage> metadata) {
         this.coordinator = coordinator;
         this.shares = shares;
+        this.metadata = metadata;
     }
 
     @Override
@@ -46,15 +52,20 @@ public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
         long deadlineMs = coordinator.nowMs() + TIMEOUT_MS;
         List<ListedGroup> listed = list();
         List<ConsumerGroup> groups = new ArrayList<>();
+        MissingCommits missing = new MissingCommits(metadata.get());
         int offsets = 0;
         for (int from = 0; from < listed.size(); from += BATCH) {
-            for (ConsumerGroup group : read(listed.subList(from, Math.min(listed.size(), from + BATCH)), deadlineMs)) {
+            for (Group group : read(listed.subList(from, Math.min(listed.size(), from + BATCH)), deadlineMs)) {
                 offsets += group.offsets().size();
                 if (offsets > MAX_OFFSETS) {
                     warnOnce();
                     return groups;
                 }
-                groups.add(group);
+                GroupDescription described = group.description();
+                groups.add(new ConsumerGroup(
+                        described.id(),
+                        described.members().size(),
+                        missing.addTo(group.offsets(), described.topics())));
             }
         }
         return groups;
@@ -83,9 +94,8 @@ public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
         return listed.getNow(List.of());
     }
 
-    private List<ConsumerGroup> read(List<ListedGroup> listed, long deadlineMs) {
-        List<CompletableFuture<ConsumerGroup>> answers =
-                listed.stream().map(this::read).toList();
+    private List<Group> read(List<ListedGroup> listed, long deadlineMs) {
+        List<CompletableFuture<Group>> answers = listed.stream().map(this::read).toList();
         await(Futures.all(answers), deadlineMs);
         return answers.stream()
                 .map(answer -> answer.getNow(null))
@@ -94,13 +104,32 @@ public final class CoordinatedGroups implements Supplier<List<ConsumerGroup>> {
     }
 
     /** The result is null if the group is not available. */
-    private CompletableFuture<ConsumerGroup> read(ListedGroup group) {
+    private CompletableFuture<Group> read(ListedGroup group) {
         String id = group.groupId();
-        CompletableFuture<Integer> members = new CompletableFuture<>();
-        coordinator.read(id, shard -> shard.countMembers(id, members::complete), error -> members.complete(null));
-        return members.thenCombine(
-                group.groupType().equals(GroupDescription.SHARE) ? startOffsets(id) : committed(id),
-                (count, offsets) -> count == null || offsets == null ? null : new ConsumerGroup(id, count, offsets));
+        return describe(id, group.groupType())
+                .thenCombine(
+                        group.groupType().equals(GroupDescription.SHARE) ? startOffsets(id) : committed(id),
+                        (described, offsets) ->
+                                described == null || offsets == null ? null : new Group(described, offsets));
+    }
+
+    private CompletableFuture<GroupDescription> describe(String id, String type) {
+        CompletableFuture<GroupDescription> described = new CompletableFuture<>();
+        coordinator.read(
+                id,
+                shard -> {
+                    if (type.equals(GroupDescription.CLASSIC)) {
+                        return shard.describeGroup(
+                                request(), id, group -> described.complete(GroupDescription.of(group)));
+                    }
+                    described.complete(
+                            type.equals(GroupDescription.SHARE)
+                                    ? GroupDescription.of(shard.shares().describe(id))
+                                    : GroupDescription.of(shard.consumers().describe(id)));
+                    return CoordinatorResult.nothing();
+                },
+                error -> described.complete(null));
+        return described;
     }
 
     private CompletableFuture<List<GroupOffset>> startOffsets(String id) {

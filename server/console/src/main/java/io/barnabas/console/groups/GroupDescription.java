@@ -41,6 +41,14 @@ public record GroupDescription(String id, String type, String state, List<Member
         return type.equals(SHARE);
     }
 
+    /** The topics that are assigned to its members. */
+    Stream<String> topics() {
+        return members.stream()
+                .flatMap(member -> member.partitions().get().stream())
+                .map(TopicPartition::topic)
+                .distinct();
+    }
+
     /** Whether the user may see the members. As in ConsumerGroupDescribe and ShareGroupDescribe, one hidden topic hides all members. */
     public boolean showsMembers(Predicate<TopicPartition> visible) {
         return type.equals(CLASSIC)

@@ -5,15 +5,14 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +29,7 @@ public final class GroupLag implements AutoCloseable {
     private static final long READER_GONE_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final Supplier<List<ConsumerGroup>> groups;
-    private final Function<Collection<TopicPartition>, Map<TopicPartition, Long>> ends;
+    private final BiFunction<Collection<TopicPartition>, Long, Map<TopicPartition, Long>> find;
     private final Time time;
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -45,14 +44,14 @@ public final class GroupLag implements AutoCloseable {
 
     /**
      * @param groups reads the groups with the offsets that they have committed, without their lag
-     * @param ends asks the leaders of partitions for their end offsets. Those that do not answer are missing in the result.
+     * @param find asks the leaders of partitions for their first or end offsets. Those that do not answer are missing in the result.
      */
     public GroupLag(
             Supplier<List<ConsumerGroup>> groups,
-            Function<Collection<TopicPartition>, Map<TopicPartition, Long>> ends,
+            BiFunction<Collection<TopicPartition>, Long, Map<TopicPartition, Long>> find,
             Time time) {
         this.groups = groups;
-        this.ends = ends;
+        this.find = find;
         this.time = time;
     }
 
@@ -95,16 +94,10 @@ public final class GroupLag implements AutoCloseable {
     void refresh() {
         try {
             List<ConsumerGroup> committed = groups.get();
-            Set<TopicPartition> partitions = new HashSet<>();
-            committed.forEach(group -> group.offsets().forEach(offset -> partitions.add(offset.partition())));
-            Map<TopicPartition, Long> endOffsets = ends.apply(partitions);
+            UnaryOperator<List<GroupOffset>> withLag = GroupOffset.measure(
+                    committed.stream().map(ConsumerGroup::offsets).toList(), find);
             publish(committed.stream()
-                    .map(group -> new ConsumerGroup(
-                            group.id(),
-                            group.members(),
-                            group.offsets().stream()
-                                    .map(offset -> offset.withEnd(endOffsets.get(offset.partition())))
-                                    .toList()))
+                    .map(group -> new ConsumerGroup(group.id(), group.members(), withLag.apply(group.offsets())))
                     .toList());
         } catch (RuntimeException | Error e) {
             publish(List.of());

@@ -19,6 +19,7 @@ import io.barnabas.server.link.PartitionOffsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -95,6 +96,7 @@ public final class GroupPage implements Page {
      *
      * @param address the address of this page with its parameters
      * @param explanation the meaning of the state, with advice if nobody reads
+     * @param withoutCommit explains which messages the lag leaves out; can be empty
      * @param memberCount can be larger than the number of rows
      * @param settings the most important ones of a share group, if the user may see them
      * @param resetTopics the topics whose offsets can be reset now
@@ -108,7 +110,8 @@ public final class GroupPage implements Page {
             String type,
             String state,
             String explanation,
-            String lag,
+            Lag lag,
+            String withoutCommit,
             String timeLag,
             String memberCount,
             List<MemberRow> members,
@@ -138,9 +141,12 @@ public final class GroupPage implements Page {
         List<Member> members = members(group, visible);
         Map<TopicPartition, Position> positions = positions(
                 members,
-                committed.stream()
-                        .filter(offset -> visible.test(offset.partition()))
-                        .toList());
+                groups.missingCommits()
+                        .addTo(
+                                committed.stream()
+                                        .filter(offset -> visible.test(offset.partition()))
+                                        .toList(),
+                                group.topics().filter(user::maySeeTopic)));
         return templates.render(
                 "group",
                 new Frame(id, Section.GROUPS, user, brokerId),
@@ -183,6 +189,8 @@ public final class GroupPage implements Page {
                 return "deleted";
             } else if (start == null || end == null) {
                 return "no answer from the leader";
+            } else if (offset.uncounted() > 0) {
+                return "no commit yet, up to " + Format.count(offset.uncounted(), "message") + " unread";
             } else if (offset.committed() == GroupOffset.UNKNOWN) {
                 return "";
             } else if (offset.committed() < start && !offset.isShared()) {
@@ -193,7 +201,7 @@ public final class GroupPage implements Page {
         }
     }
 
-    /** The partitions with committed offsets, and those that members consume. */
+    /** The partitions of the offsets, and those that members consume. */
     private Map<TopicPartition, Position> positions(List<Member> members, List<GroupOffset> committed) {
         Map<TopicPartition, GroupOffset> all = new TreeMap<>();
         Map<TopicPartition, String> readers = new HashMap<>();
@@ -210,7 +218,7 @@ public final class GroupPage implements Page {
         all.forEach((tp, offset) -> positions.put(
                 tp,
                 new Position(
-                        offset.committed() == GroupOffset.UNKNOWN ? offset : offset.withEnd(ends.get(tp)),
+                        offset.withLag(starts.get(tp), ends.get(tp)),
                         starts.get(tp),
                         ends.get(tp),
                         groups.exists(tp),
@@ -248,7 +256,8 @@ public final class GroupPage implements Page {
                 members.size() < group.members().size()
                         ? "The members are hidden, because they read a topic that you may not describe."
                         : explanation(group.state()),
-                Lag.of(counted).text(),
+                Lag.of(group, counted),
+                withoutCommit(counted),
                 Lag.time(counted, lagsMs).text(),
                 Format.count(group.members().size()),
                 memberRows.subList(0, Math.min(memberRows.size(), MAX_MEMBERS)),
@@ -256,6 +265,21 @@ public final class GroupPage implements Page {
                 settings(group, user),
                 actions && group.members().isEmpty() && !group.isShareGroup() ? topics(positions) : List.of(),
                 actions && group.state().equals("Empty"));
+    }
+
+    private static String withoutCommit(List<GroupOffset> offsets) {
+        LongSummaryStatistics messages = offsets.stream()
+                .mapToLong(GroupOffset::uncounted)
+                .filter(count -> count != 0)
+                .summaryStatistics();
+        if (messages.getCount() == 0) {
+            return "";
+        }
+        return "The group has no commit yet in " + Format.count(messages.getCount(), "partition")
+                + (messages.getMin() == GroupOffset.UNKNOWN
+                        ? ""
+                        : " with " + Format.count(messages.getSum(), "message"))
+                + ". The lag leaves out these messages, because only the consumers know how many they have read.";
     }
 
     private static String address(String id, String sort, String memberSort, String from) {
@@ -308,11 +332,7 @@ public final class GroupPage implements Page {
     }
 
     private static List<GroupOffset> counted(Stream<Position> positions) {
-        return positions
-                .filter(position -> position.exists()
-                        && (position.offset().isShared() || position.offset().committed() != GroupOffset.UNKNOWN))
-                .map(Position::offset)
-                .toList();
+        return positions.filter(Position::exists).map(Position::offset).toList();
     }
 
     private static MemberRow row(Member member, Map<TopicPartition, Position> positions) {

@@ -1,6 +1,5 @@
 package io.barnabas.console.groups;
 
-import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
@@ -12,10 +11,8 @@ import io.barnabas.server.link.PartitionOffsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -78,7 +75,15 @@ public final class GroupTable {
     private List<Row> rows(List<ListedGroup> listed, User user) {
         List<ListedGroup> first = listed.subList(0, Math.min(listed.size(), MAX_SORTED));
         Map<String, GroupDescription> described = groups.describe(ids(visible(first, user)));
-        return rows(listed, described, committed(described.keySet(), user::maySeeTopic));
+        return rows(listed, described, committed(described, user::maySeeTopic));
+    }
+
+    /** The lag of groups in all their topics. Groups whose coordinator does not answer are left out. */
+    public Map<String, Lag> lags(Collection<String> ids) {
+        Map<String, GroupDescription> described = groups.describe(ids);
+        Map<String, Lag> lags = new HashMap<>();
+        committed(described, topic -> true).forEach((id, all) -> lags.put(id, Lag.of(described.get(id), all)));
+        return lags;
     }
 
     /** The groups that the user may describe, and that have offsets in the topic or a member that consumes it. */
@@ -87,11 +92,10 @@ public final class GroupTable {
         List<ListedGroup> visible = visible(listing.groups(), user);
         List<ListedGroup> asked = visible.subList(0, Math.min(visible.size(), MAX_REQUESTED));
         Map<String, GroupDescription> described = groups.describe(ids(asked));
-        Map<String, List<GroupOffset>> committed = committed(described.keySet(), topic::equals);
+        Map<String, List<GroupOffset>> committed = committed(described, topic::equals);
         List<ListedGroup> readers = asked.stream()
-                .filter(group -> committed.containsKey(group.groupId()))
                 .filter(group ->
-                        !committed.get(group.groupId()).isEmpty() || consumes(described.get(group.groupId()), topic))
+                        !committed.getOrDefault(group.groupId(), List.of()).isEmpty())
                 .toList();
         List<String> problems = problems(listing);
         if (committed.size() < visible.size()) {
@@ -111,26 +115,21 @@ public final class GroupTable {
         return listed.stream().map(ListedGroup::groupId).toList();
     }
 
-    private static boolean consumes(GroupDescription group, String topic) {
-        return group.members().stream()
-                .flatMap(member -> member.partitions().get().stream())
-                .anyMatch(tp -> tp.topic().equals(topic));
-    }
-
     /** The offsets of groups with their lag, in the topics that exist and count. */
-    private Map<String, List<GroupOffset>> committed(Set<String> ids, Predicate<String> counts) {
+    private Map<String, List<GroupOffset>> committed(
+            Map<String, GroupDescription> described, Predicate<String> counts) {
         Map<String, Boolean> topics = new HashMap<>();
-        Map<String, List<GroupOffset>> committed = groups.committed(ids);
-        committed.replaceAll((id, all) -> all.stream()
-                .filter(offset -> groups.exists(offset.partition())
-                        && topics.computeIfAbsent(offset.partition().topic(), counts::test))
-                .toList());
-        Set<TopicPartition> partitions = new HashSet<>();
-        committed.values().forEach(all -> all.forEach(offset -> partitions.add(offset.partition())));
-        Map<TopicPartition, Long> ends = offsets.find(partitions, PartitionOffsets.LATEST);
-        committed.replaceAll((id, all) -> all.stream()
-                .map(offset -> offset.withEnd(ends.get(offset.partition())))
-                .toList());
+        Predicate<String> isCounted = topic -> topics.computeIfAbsent(topic, counts::test);
+        MissingCommits missing = groups.missingCommits();
+        Map<String, List<GroupOffset>> committed = groups.committed(described.keySet());
+        committed.replaceAll((id, all) -> missing.addTo(
+                all.stream()
+                        .filter(offset -> groups.exists(offset.partition())
+                                && isCounted.test(offset.partition().topic()))
+                        .toList(),
+                described.get(id).topics().filter(isCounted)));
+        UnaryOperator<List<GroupOffset>> withLag = GroupOffset.measure(committed.values(), offsets::find);
+        committed.replaceAll((id, all) -> withLag.apply(all));
         return committed;
     }
 
@@ -150,7 +149,7 @@ public final class GroupTable {
                     group.groupType().isEmpty() ? GroupDescription.CLASSIC : group.groupType(),
                     now == null || !now.exists() ? group.groupState() : now.state(),
                     now == null || !now.exists() ? null : now.members().size(),
-                    read == null ? Lag.UNKNOWN : Lag.of(read),
+                    read == null ? Lag.UNKNOWN : Lag.of(now, read),
                     read == null ? Lag.UNKNOWN : Lag.time(read, lagsMs)));
         }
         return rows;

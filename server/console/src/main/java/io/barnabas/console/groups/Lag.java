@@ -10,22 +10,43 @@ import java.util.concurrent.TimeUnit;
  * The lag of a group in several partitions.
  *
  * @param value the lag in messages or milliseconds, to sort by; null if it is unknown
+ * @param isComplete false if the true lag can be larger
+ * @param note says that commits are missing, unless the text does; can be empty
  */
-public record Lag(Long value, String text) {
-    static final Lag UNKNOWN = new Lag(null, "");
+public record Lag(Long value, String text, boolean isComplete, String note) {
+    static final Lag UNKNOWN = new Lag(null, "", false, "");
+    private static final Lag NO_COMMIT = new Lag(0L, "no commit yet", false, "");
+
+    /** A number of messages, or a lower limit of it. */
+    public static Lag of(long messages, boolean isComplete) {
+        return new Lag(messages, (isComplete ? "" : "at least ") + Format.count(messages), isComplete, "");
+    }
+
+    /** The lag of a whole group. During a rebalance, the partitions of a group without commits are unknown. */
+    static Lag of(GroupDescription group, Collection<GroupOffset> offsets) {
+        return offsets.isEmpty() && group.state().endsWith("Rebalance") ? NO_COMMIT : of(offsets);
+    }
 
     /** The sum of all partitions. If the lag is not known in all of them, it is a lower limit. */
     static Lag of(Collection<GroupOffset> offsets) {
         long sum = 0;
         boolean complete = true;
+        boolean lacksCommit = false;
         for (GroupOffset offset : offsets) {
             if (offset.lag() == GroupOffset.UNKNOWN) {
                 complete = false;
+                lacksCommit |= offset.hasNoCommit();
             } else {
                 sum += offset.lag();
             }
         }
-        return new Lag(sum, (complete ? "" : "at least ") + Format.count(sum));
+        Lag lag = of(sum, complete);
+        if (!lacksCommit) {
+            return lag;
+        }
+        return offsets.stream().allMatch(GroupOffset::hasNoCommit)
+                ? NO_COMMIT
+                : new Lag(sum, lag.text(), false, "partly no commit yet");
     }
 
     /** The largest time lag of the partitions. If it is not known in all of them, it is a lower limit, or unknown. */
@@ -36,8 +57,8 @@ public record Lag(Long value, String text) {
                 .summaryStatistics();
         boolean complete = !offsets.isEmpty() && known.getCount() == offsets.size();
         if (known.getMax() < TimeUnit.SECONDS.toMillis(1)) {
-            return complete ? new Lag(0L, "0 s") : UNKNOWN;
+            return complete ? new Lag(0L, "0 s", true, "") : UNKNOWN;
         }
-        return new Lag(known.getMax(), (complete ? "" : "at least ") + Format.duration(known.getMax()));
+        return new Lag(known.getMax(), (complete ? "" : "at least ") + Format.duration(known.getMax()), complete, "");
     }
 }

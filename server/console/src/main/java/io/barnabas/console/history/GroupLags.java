@@ -1,55 +1,52 @@
 package io.barnabas.console.history;
 
-import io.barnabas.common.TopicPartition;
-import io.barnabas.console.groups.GroupOffset;
-import java.util.Collection;
+import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
+import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.groups.GroupTable;
+import io.barnabas.console.groups.Lag;
+import io.barnabas.server.link.PartitionOffsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads how many messages consumer groups are behind. One thread uses it. */
 final class GroupLags {
     /** The most groups that one update reads. The others keep their last value until it is their turn. */
     static final int MAX_GROUPS = 500;
 
-    private final Supplier<Collection<String>> ids;
-    private final Function<Collection<String>, Map<String, List<GroupOffset>>> committed;
+    private final ClusterGroups groups;
+    private final GroupTable table;
     private final RoundRobin roundRobin = new RoundRobin(MAX_GROUPS);
-    private final Map<String, Double> lags = new HashMap<>();
+    private final Map<String, Lag> lags = new HashMap<>();
 
     /**
-     * @param ids lists the groups
-     * @param committed reads the offsets of groups. Those that are not available are missing in the result
+     * The lags at one time.
+     *
+     * @param byGroup lacks the groups whose coordinator does not answer
      */
-    GroupLags(
-            Supplier<Collection<String>> ids, Function<Collection<String>, Map<String, List<GroupOffset>>> committed) {
-        this.ids = ids;
-        this.committed = committed;
+    record Sample(Map<String, Lag> byGroup, Lag total) {}
+
+    GroupLags(ClusterGroups groups, PartitionOffsets offsets) {
+        this.groups = groups;
+        this.table = new GroupTable(groups, offsets);
     }
 
-    /**
-     * The lag by group, without groups that have committed nothing, or whose partitions do not answer.
-     *
-     * @param ends returns the end of a partition, or -1 if it is unknown
-     */
-    Map<String, Double> update(ToLongFunction<TopicPartition> ends) {
-        Collection<String> present = ids.get();
+    Sample update() {
+        ClusterGroups.Listing listing = groups.list();
+        Set<String> present =
+                listing.groups().stream().map(ListedGroup::groupId).collect(Collectors.toSet());
         lags.keySet().retainAll(present);
         List<String> now = roundRobin.next(present, id -> 1);
         now.forEach(lags::remove);
-        committed.apply(now).forEach((id, offsets) -> {
-            List<GroupOffset> known = offsets.stream()
-                    .filter(offset -> ends.applyAsLong(offset.partition()) >= 0)
-                    .map(offset -> offset.withEnd(ends.applyAsLong(offset.partition())))
-                    .filter(offset -> offset.lag() != GroupOffset.UNKNOWN)
-                    .toList();
-            if (!known.isEmpty()) {
-                lags.put(id, (double) known.stream().mapToLong(GroupOffset::lag).sum());
-            }
-        });
-        return new HashMap<>(lags);
+        lags.putAll(table.lags(now));
+        boolean isComplete = listing.silentBrokers().isEmpty()
+                && listing.stoppedBrokers().isEmpty()
+                && lags.size() == present.size()
+                && lags.values().stream().allMatch(Lag::isComplete);
+        return new Sample(
+                Map.copyOf(lags),
+                Lag.of(lags.values().stream().mapToLong(Lag::value).sum(), isComplete));
     }
 }

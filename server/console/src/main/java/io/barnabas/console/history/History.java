@@ -5,6 +5,7 @@ import io.barnabas.console.page.Graph;
 import io.barnabas.console.page.Measure;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,28 @@ public final class History {
         missing.forEach((id, reason) -> gaps.put(id, new Gap(timeMs, reason)));
         long oldestMs = timesMs[index(0)];
         gaps.values().removeIf(gap -> gap.timeMs() < oldestMs);
+    }
+
+    /** The same with the lags of groups, which can be lower limits. */
+    synchronized void add(
+            long timeMs,
+            Map<Measure, Map<String, Double>> values,
+            Map<Integer, String> missing,
+            GroupLags.Sample lags) {
+        Map<String, Double> byGroup = new HashMap<>();
+        lags.byGroup().forEach((id, lag) -> byGroup.put(id, (double) lag.value()));
+        Map<Measure, Map<String, Double>> all = new HashMap<>(values);
+        all.put(Measure.GROUP_LAG, byGroup);
+        all.put(Measure.LAG, Map.of("Lag", (double) lags.total().value()));
+        int sample = next;
+        add(timeMs, all, missing);
+        series.get(Measure.GROUP_LAG).markLowerLimits(sample, lags.byGroup());
+        series.get(Measure.LAG).markLowerLimits(sample, Map.of("Lag", lags.total()));
+    }
+
+    /** The texts for those values of the newest sample that are only lower limits, by name. */
+    public synchronized Map<String, String> lowerLimits(Measure measure) {
+        return series.get(measure).latestLowerLimits();
     }
 
     /** The time of the newest sample; 0 if there is none. */
@@ -136,11 +159,15 @@ public final class History {
                 points.add(Graph.Point.unknown(timesMs[sample], names.size()));
                 lastStep = step;
             }
-            float[] largest = points.get(points.size() - 1).values();
+            Graph.Point point = points.get(points.size() - 1);
+            float[] largest = point.values();
             for (int name = 0; name < largest.length; name++) {
                 float value = all.value(names.get(name), sample);
                 if (Float.isNaN(largest[name]) || value > largest[name]) {
                     largest[name] = value;
+                }
+                if (all.isLowerLimit(names.get(name), sample)) {
+                    point.lowerLimits().set(name);
                 }
             }
         }

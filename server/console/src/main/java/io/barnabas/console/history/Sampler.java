@@ -4,7 +4,6 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.DescribeClientsRequestData;
 import io.barnabas.common.message.DescribeClientsResponseData;
-import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.common.metrics.Distribution;
 import io.barnabas.common.metrics.Histogram;
 import io.barnabas.common.metrics.MetricName;
@@ -60,11 +59,7 @@ public final class Sampler implements AutoCloseable {
         this.metrics = broker.metrics();
         this.time = broker.time();
         this.topics = new TopicRates(metadata, partitions -> offsets.find(partitions, PartitionOffsets.LATEST), time);
-        this.groups = new GroupLags(
-                () -> clusterGroups.list().groups().stream()
-                        .map(ListedGroup::groupId)
-                        .toList(),
-                clusterGroups::committed);
+        this.groups = new GroupLags(clusterGroups, offsets);
         this.responseTimes = new ResponseTimes(brokers, metadata, time);
         // Each broker asks all others, so the response must not grow with the number of clients.
         var totals = new DescribeClientsRequestData().setOnlyTotals(true);
@@ -105,7 +100,8 @@ public final class Sampler implements AutoCloseable {
             // Rates need two readings.
             if (++readings > 1) {
                 Map<Measure, Map<String, Double>> values = values(rates, bytes, partitions);
-                history.add(time.milliseconds(), values, bytes.missing());
+                GroupLags.Sample lags = groups.update();
+                history.add(time.milliseconds(), values, bytes.missing(), lags);
             }
             return delayMs(readings, partitions.partitions(), !rates.isEmpty());
         } catch (RuntimeException | Error e) {
@@ -134,9 +130,6 @@ public final class Sampler implements AutoCloseable {
         if (!rates.isEmpty()) {
             values.put(Measure.MESSAGES, Map.of("Messages", sum(rates)));
         }
-        Map<String, Double> lags = groups.update(topics::end);
-        values.put(Measure.GROUP_LAG, lags);
-        values.put(Measure.LAG, Map.of("Lag", sum(lags)));
         values.put(Measure.PRODUCED, bytes.produced());
         values.put(Measure.CONSUMED, bytes.consumed());
         if (!bytes.produced().isEmpty()) {

@@ -1,6 +1,8 @@
 package io.barnabas.console.history;
 
+import io.barnabas.console.groups.Lag;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,7 +28,11 @@ final class TopSeries {
 
     private final int samples;
     private final Map<String, float[]> byName = new HashMap<>();
+    /** The samples whose values are only lower limits, by name. */
+    private final Map<String, BitSet> lowerLimits = new HashMap<>();
+
     private Map<String, Double> latest = Map.of();
+    private Map<String, String> latestLowerLimits = Map.of();
 
     TopSeries(int samples) {
         this.samples = samples;
@@ -46,6 +52,30 @@ final class TopSeries {
         byName.forEach((name, series) ->
                 series[sample] = values.getOrDefault(name, Double.NaN).floatValue());
         byName.values().removeIf(series -> sum(series) < 0);
+        lowerLimits.keySet().retainAll(byName.keySet());
+        lowerLimits.values().forEach(marks -> marks.clear(sample));
+    }
+
+    /** Marks the incomplete lags in the sample that was set last. */
+    void markLowerLimits(int sample, Map<String, Lag> lags) {
+        latestLowerLimits = new HashMap<>();
+        lags.forEach((name, lag) -> {
+            if (!lag.isComplete()) {
+                latestLowerLimits.put(name, lag.text());
+                if (byName.containsKey(name)) {
+                    lowerLimits.computeIfAbsent(name, first -> new BitSet()).set(sample);
+                }
+            }
+        });
+    }
+
+    /** The map does not change. */
+    Map<String, String> latestLowerLimits() {
+        return latestLowerLimits;
+    }
+
+    boolean isLowerLimit(String name, int sample) {
+        return lowerLimits.containsKey(name) && lowerLimits.get(name).get(sample);
     }
 
     private void add(String name, Set<String> largest) {
@@ -91,7 +121,8 @@ final class TopSeries {
                     .mapToDouble(sample -> series[sample])
                     .filter(value -> value > 0)
                     .sum();
-            if (sum > 0 && isVisible.test(name)) {
+            boolean isIdle = sum == 0 && IntStream.of(samples).noneMatch(sample -> isLowerLimit(name, sample));
+            if (!isIdle && isVisible.test(name)) {
                 sums.put(name, sum);
             }
         });

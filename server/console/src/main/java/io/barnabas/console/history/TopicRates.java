@@ -102,10 +102,4 @@ final class TopicRates {
         double seconds = (nowNs - last.timeNs()) / (double) TimeUnit.SECONDS.toNanos(1);
         return new Reading(now, nowNs, isKnown ? messages / seconds : Double.NaN);
     }
-
-    /** The end of a partition at its last reading, or -1. */
-    long end(TopicPartition partition) {
-        long[] known = readings.getOrDefault(partition.topic(), NONE).ends();
-        return partition.partition() < known.length ? known[partition.partition()] : UNKNOWN;
-    }
 }

@@ -6,12 +6,15 @@ import io.barnabas.console.metrics.MetricFamily.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** The consumer groups that this broker coordinates, under the names of the separate Kafka exporter. */
 final class GroupFamilies {
     private static final String PREFIX = "kafka_consumergroup_";
+    private static final Predicate<GroupOffset> COMMITTED = offset -> !offset.hasNoCommit();
 
     private final List<OfTopic> topics = new ArrayList<>();
     private final List<OfPartition> partitions = new ArrayList<>();
@@ -32,7 +35,9 @@ final class GroupFamilies {
                 OfTopic ofTopic = ofGroup.computeIfAbsent(
                         offset.partition().topic(), topic -> new OfTopic(group.id(), topic, new ArrayList<>()));
                 ofTopic.offsets().add(offset);
-                partitions.add(new OfPartition(ofTopic, offset));
+                if (COMMITTED.test(offset)) {
+                    partitions.add(new OfPartition(ofTopic, offset));
+                }
             }
             topics.addAll(ofGroup.values());
         }
@@ -47,8 +52,13 @@ final class GroupFamilies {
                                 .value(group.members())),
                 made.offset("current_offset", "Offset that a group has committed", GroupOffset::committed),
                 made.offset("lag", "Messages after the offset that a group has committed", GroupOffset::lag),
-                made.sum("current_offset_sum", "Sum of current offsets in a topic", GroupOffset::committed),
-                made.sum("lag_sum", "Sum of lags in a topic", GroupOffset::lag));
+                made.sum("current_offset_sum", "Sum of current offsets in a topic", COMMITTED, GroupOffset::committed),
+                made.sum("lag_sum", "Sum of lags in a topic", COMMITTED, GroupOffset::lag),
+                made.sum(
+                        "messages_without_commit",
+                        "Messages in the partitions of a topic in which a group has no commit yet",
+                        offset -> true,
+                        GroupOffset::uncounted));
     }
 
     private MetricFamily<OfPartition> offset(String name, String help, ToLongFunction<GroupOffset> value) {
@@ -64,10 +74,13 @@ final class GroupFamilies {
     }
 
     /** Returns a family with one sum per group and topic. It omits a sum with an unknown part, which would look like progress. */
-    private MetricFamily<OfTopic> sum(String name, String help, ToLongFunction<GroupOffset> value) {
+    private MetricFamily<OfTopic> sum(
+            String name, String help, Predicate<GroupOffset> counts, ToLongFunction<GroupOffset> value) {
         return new MetricFamily<>(PREFIX + name, Type.GAUGE, help, topics, (each, out) -> {
-            if (each.offsets().stream().mapToLong(value).noneMatch(offset -> offset == GroupOffset.UNKNOWN)) {
-                each.begin(out).value(each.offsets().stream().mapToLong(value).sum());
+            LongSummaryStatistics parts =
+                    each.offsets().stream().filter(counts).mapToLong(value).summaryStatistics();
+            if (parts.getCount() > 0 && parts.getMin() != GroupOffset.UNKNOWN) {
+                each.begin(out).value(parts.getSum());
             }
         });
     }

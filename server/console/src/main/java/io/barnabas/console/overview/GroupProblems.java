@@ -34,7 +34,8 @@ final class GroupProblems {
                 problems.add(new Problem(
                         false,
                         (share ? "Share" : "Consumer") + " group " + name + " falls behind",
-                        "It has " + Format.count((long) latest) + " messages to read, "
+                        "It has " + points.get(points.size() - 1).qualifier(group) + Format.count((long) latest)
+                                + " messages to read, "
                                 + Format.count(
                                         (long) (latest - points.get(first).values()[group])) + " more than "
                                 + MINUTES

@@ -6,6 +6,7 @@ import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.Disks.Disk;
 import io.barnabas.console.cluster.PartitionSurvey;
+import io.barnabas.console.groups.Lag;
 import io.barnabas.console.history.History;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Commands;
@@ -130,7 +131,17 @@ public record Overview(
                 new Fact("New messages", messages == null ? UNKNOWN : Format.rate(messages), "in all topics", false),
                 new Fact("Produced", byteRate(traffic.get("Produced")), source, false),
                 new Fact("Consumed", byteRate(traffic.get("Consumed")), source, false),
-                new Fact("Lag", lag == null ? UNKNOWN : Format.count(Math.round(lag)), "messages to read", false));
+                new Fact(
+                        "Lag",
+                        lag == null
+                                ? UNKNOWN
+                                : Lag.of(Math.round(lag), knowsAllLags()).text(),
+                        "messages to read",
+                        false));
+    }
+
+    public boolean knowsAllLags() {
+        return history.lowerLimits(Measure.LAG).isEmpty();
     }
 
     /** Formats bytes per second. Null becomes a dash. */
@@ -182,13 +193,18 @@ public record Overview(
 
     private List<Ranked> largest(Measure measure, Predicate<String> isVisible, DoubleFunction<String> format) {
         Map<String, Double> values = history.latest(measure);
+        Map<String, String> lowerLimits = history.lowerLimits(measure);
         List<String> names = values.keySet().stream()
-                .filter(name -> values.get(name) > 0 && isVisible.test(name))
+                .filter(name -> (values.get(name) > 0 || lowerLimits.containsKey(name)) && isVisible.test(name))
                 .limit(MAX_RANKED)
                 .toList();
         Graph past = history.graph(measure, MINUTES, names::contains);
         return names.stream()
-                .map(name -> new Ranked(name, past.address(name), format.apply(values.get(name)), past.sparkline(name)))
+                .map(name -> new Ranked(
+                        name,
+                        past.address(name),
+                        lowerLimits.getOrDefault(name, format.apply(values.get(name))),
+                        past.sparkline(name)))
                 .toList();
     }
 

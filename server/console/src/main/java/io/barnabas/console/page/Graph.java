@@ -7,6 +7,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -25,12 +26,18 @@ public record Graph(Measure measure, List<String> names, List<Point> points) {
      * The values at one time.
      *
      * @param values one value for each name, in their order; NaN if unknown
+     * @param lowerLimits the indexes of the values that can be larger in truth
      */
-    public record Point(long timeMs, float[] values) {
+    public record Point(long timeMs, float[] values, BitSet lowerLimits) {
         public static Point unknown(long timeMs, int names) {
             float[] values = new float[names];
             Arrays.fill(values, Float.NaN);
-            return new Point(timeMs, values);
+            return new Point(timeMs, values, new BitSet());
+        }
+
+        /** The words before a value that is only a lower limit, or an empty text. */
+        public String qualifier(int index) {
+            return lowerLimits.get(index) ? "at least " : "";
         }
 
         /** The time in ISO 8601, for the page's scripts. */

@@ -4,13 +4,14 @@
  *
  * <table class="graph"> becomes a graph with one line per column. With class="graph each", every column gets a small graph of
  * its own. The first column has <time datetime="...">. Other cells have a plain number, or nothing if the value is unknown. The
- * title is the <caption>. data-unit="B/s" or "ms" is optional.
+ * title is the <caption>. data-unit="B/s" or "ms" is optional. "at least" before a number is shown in the legend, and makes the line dashed.
  */
 const COLORS = 6;
 /** Of the time axis, in seconds. A broker that has just started has few values. */
 const SHORTEST_TIME = 60;
 /** Distances of ticks on it. Labels have no seconds. */
 const TIME_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, 1440].map((minutes) => minutes * 60);
+const AT_LEAST = "at least ";
 const PREFIXES = ["", "k", "M", "G", "T", "P"];
 /** The graphs on the page by their element. */
 const charts = new Map();
@@ -44,28 +45,32 @@ function timeRange(min, max) {
   return [Math.min(min, max - SHORTEST_TIME), max];
 }
 
-/** The columns of a table, beginning with the times in seconds. The oldest row is the first. */
+/** The columns of a table, beginning with the times in seconds. The oldest row is the first. The other columns are texts. */
 function readColumns(table) {
   const rows = [...table.tBodies[0].rows].map((row) => {
     const [time, ...values] = row.cells;
-    const numbers = values.map((cell) => (cell.textContent.trim() === "" ? null : Number(cell.textContent)));
-    return [Date.parse(time.querySelector("time").dateTime) / 1000, ...numbers];
+    return [Date.parse(time.querySelector("time").dateTime) / 1000, ...values.map((cell) => cell.textContent.trim())];
   });
   rows.sort((one, other) => one[0] - other[0]);
   return [...table.tHead.rows[0].cells].map((_, column) => rows.map((row) => row[column]));
 }
 
+function numberOf(text) {
+  return text ? Number(text.replace(AT_LEAST, "")) : null;
+}
+
 function lineOf(name, values, index, unit, isFilled) {
   const stroke = color(`--series-${(index % COLORS) + 1}`);
-  const latest = values.at(-1);
+  const legend = (text) => (text?.startsWith(AT_LEAST) ? AT_LEAST : "") + shortNumber(numberOf(text), unit);
   return {
     label: name,
     stroke,
     fill: isFilled ? stroke.replace(")", ", 0.1)") : undefined,
     width: 1.5,
+    dash: values.some((text) => text.startsWith(AT_LEAST)) ? [6, 4] : undefined,
     points: { show: values.length < 3 },
     // There is no index while the mouse is elsewhere.
-    value: (chart, value, line, index) => shortNumber(index == null ? latest : value, unit),
+    value: (chart, value, line, index) => legend(values.at(index ?? -1)),
   };
 }
 
@@ -104,7 +109,7 @@ function addChart(parent, title, names, columns, height, unit) {
       { label: "", value: (plot, time) => timeOfDay(time ?? times.at(-1)) },
       ...lines.map((values, index) => lineOf(names[index], values, index, unit, lines.length <= 2)),
     ],
-  }, columns, figure);
+  }, [times, ...lines.map((values) => values.map(numberOf))], figure);
   charts.set(figure, chart);
   widths.observe(figure);
 }

@@ -188,6 +188,7 @@ class ActionPagesTest {
 
         assertFalse(preview.contains("secret"), preview);
         assertTrue(preview.contains("Reset 1 offset of group mixed"), preview);
+        assertTrue(preview.contains("leaves out 1 partition with no commit yet"), preview);
         assertTrue(preview(OFFSETS, "group", "mixed", "topic", "secret").contains("The group has no offsets there."));
     }
 

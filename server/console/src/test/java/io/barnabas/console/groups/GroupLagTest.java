@@ -18,7 +18,8 @@ class GroupLagTest {
     private static final TopicPartition SILENT = new TopicPartition("orders", 2);
 
     private RuntimeException failure;
-    private final GroupLag lag = new GroupLag(this::groups, partitions -> Map.of(READ, 90L, BEHIND, 150L), Time.SYSTEM);
+    private final GroupLag lag =
+            new GroupLag(this::groups, (partitions, time) -> Map.of(READ, 90L, BEHIND, 150L), Time.SYSTEM);
 
     private List<ConsumerGroup> groups() {
         if (failure != null) {
@@ -69,7 +70,7 @@ class GroupLagTest {
     @Test
     void shouldAnswerTheFirstReaderWhileALeaderIsSilent() throws Exception {
         CompletableFuture<Map<TopicPartition, Long>> ends = new CompletableFuture<>();
-        try (GroupLag waiting = new GroupLag(this::groups, partitions -> ends.join(), Time.SYSTEM)) {
+        try (GroupLag waiting = new GroupLag(this::groups, (partitions, time) -> ends.join(), Time.SYSTEM)) {
             assertEquals(List.of(), waiting.latest().get(1, TimeUnit.MINUTES));
         } finally {
             ends.complete(Map.of());

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -214,5 +215,56 @@ class GroupPagesTest {
         assertFalse(Html.of(group.show(Html.request("name", "billing"), user)).contains("/actions/offsets"));
         GroupPage readOnly = new GroupPage(cluster.groups, cluster.offsets, false, 1, new Templates());
         assertFalse(Html.of(readOnly.show(Html.request("name", "idle"), user)).contains("/actions/offsets"));
+    }
+
+    private void assertShows(Response response, String... parts) {
+        String text = Html.visible(response);
+        List.of(parts).forEach(part -> assertTrue(text.contains(part), part + " is not in: " + text));
+    }
+
+    @Test
+    void shouldShowALowerLimitIfAPartitionHasNoCommit() {
+        DescribedGroupMember member =
+                new DescribedGroupMember().setClientId("till").setMemberAssignment(ASSIGNMENT);
+        cluster.group("stuck", 0, Map.of(BEHIND, 3_000L), member)
+                .group("new", 0, Map.of(), member)
+                .group("crashed", 0, Map.of(READ, 100L));
+
+        assertShows(
+                groups.show(Html.request(), user),
+                "stuck at least 500 partly no commit yet at least 42 s",
+                "new no commit yet 1",
+                "crashed at least 0 partly no commit yet 0");
+        assertShows(
+                group.show(Html.request("name", "stuck"), user),
+                "Lag at least 500 messages",
+                "till no commit yet",
+                "up to 100 messages unread");
+        assertShows(group.show(Html.request("name", "new"), user), "no commit yet in 2 partitions with 2,100 messages");
+    }
+
+    @Test
+    void shouldNeedNoCommitInAnEmptyPartition() {
+        cluster.group("idle", 0, Map.of(READ, 99L)).logs.put(BEHIND, new long[] {7, 7});
+
+        assertShows(groups.show(Html.request(), user), "idle 1 42 s");
+    }
+
+    @Test
+    void shouldKeepALowerLimitIfTooManyCommitsAreMissing() {
+        // Given
+        MissingCommits missing = cluster.groups.missingCommits();
+        for (int i = 0; i < MissingCommits.MAX_ADDED; i++) {
+            missing.addTo(List.of(), Stream.of("salaries"));
+        }
+
+        // When
+        List<GroupOffset> offsets = missing.addTo(List.of(), Stream.of("orders"));
+
+        // Then
+        assertEquals(1, offsets.size());
+        assertFalse(Lag.of(GroupOffset.measure(List.of(offsets), cluster.offsets::find)
+                        .apply(offsets))
+                .isComplete());
     }
 }

@@ -27,7 +27,9 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.FakeCluster;
+import io.barnabas.console.history.FakeHistory;
 import io.barnabas.console.page.Html;
+import io.barnabas.console.page.Measure;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Response;
 import java.util.HashSet;
@@ -180,5 +182,10 @@ class Kafka4GroupPagesTest {
     void shouldNotCallAGroupDeadWhoseCoordinatorFails() {
         shareError = Errors.NOT_COORDINATOR;
         assertEquals(503, page("workers").status());
+    }
+
+    @Test
+    void shouldNotCountWhatAShareGroupHasFinished() {
+        assertEquals(7.0, FakeHistory.ofLags(cluster).latest(Measure.GROUP_LAG).get("workers"));
     }
 }

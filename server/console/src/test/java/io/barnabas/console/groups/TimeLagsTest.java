@@ -91,7 +91,7 @@ class TimeLagsTest {
     }
 
     private GroupOffset at(long committed) {
-        return new GroupOffset(ORDERS, committed, GroupOffset.UNKNOWN).withEnd(bounds[1]);
+        return new GroupOffset(ORDERS, committed, GroupOffset.UNKNOWN).withLag(bounds[0], bounds[1]);
     }
 
     private Long lagMs(long committed) {

@@ -1,5 +1,6 @@
 package io.barnabas.console.history;
 
+import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.page.Measure;
 import java.util.Map;
 
@@ -16,6 +17,13 @@ public final class FakeHistory {
     public static History of(Map<Measure, Map<String, Double>> values, Map<Integer, String> missing) {
         History history = new History();
         history.add(1, values, missing);
+        return history;
+    }
+
+    /** A history with one sample of the cluster's lags. */
+    public static History ofLags(FakeCluster cluster) {
+        History history = new History();
+        history.add(1, Map.of(), Map.of(), new GroupLags(cluster.groups, cluster.offsets).update());
         return history;
     }
 }

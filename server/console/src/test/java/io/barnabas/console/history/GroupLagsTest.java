@@ -3,45 +3,63 @@ package io.barnabas.console.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.console.groups.GroupOffset;
-import java.util.HashMap;
+import io.barnabas.console.cluster.FakeCluster;
+import io.barnabas.console.groups.Lag;
+import io.barnabas.console.page.Graph;
+import io.barnabas.console.page.Measure;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class GroupLagsTest {
-    private static final long END = 100;
+    private final FakeCluster cluster = new FakeCluster(1, 2)
+            .topic("__consumer_offsets", List.of(1), List.of(2))
+            .topic("orders", List.of(1), List.of(1), List.of(2));
+    private final GroupLags lags = new GroupLags(cluster.groups, cluster.offsets);
 
-    private final Map<String, List<GroupOffset>> committed = new HashMap<>();
-    private final GroupLags lags = new GroupLags(() -> List.of("billing", "shipping"), ids -> Map.copyOf(committed));
-
-    private static GroupOffset offset(int partition, long committed) {
-        return new GroupOffset(new TopicPartition("orders", partition), committed, GroupOffset.UNKNOWN);
+    GroupLagsTest() {
+        cluster.logs.replaceAll((partition, empty) -> new long[] {0, 100});
     }
 
-    /** Partition 9 does not answer. */
-    private static long end(TopicPartition partition) {
-        return partition.partition() == 9 ? -1 : END;
+    private static TopicPartition orders(int partition) {
+        return new TopicPartition("orders", partition);
     }
 
     @Test
     void shouldSumTheLagOfPartitions() {
-        committed.put("billing", List.of(offset(0, 90), offset(1, 95), offset(2, 101), offset(9, 1)));
-        committed.put("shipping", List.of(offset(9, 1)));
-        assertEquals(Map.of("billing", 15.0), lags.update(GroupLagsTest::end));
+        cluster.group("billing", 0, Map.of(orders(0), 90L, orders(1), 95L, orders(2), 101L));
+        assertEquals(new GroupLags.Sample(Map.of("billing", Lag.of(15, true)), Lag.of(15, true)), lags.update());
+
+        cluster.silent.add(2);
+        assertEquals("at least 15", lags.update().byGroup().get("billing").text());
     }
 
     @Test
     void shouldForgetTheLagOfGroupsThatAreNotAvailable() {
-        committed.put("billing", List.of(offset(0, 90)));
-        lags.update(GroupLagsTest::end);
-        committed.clear();
-        assertEquals(Map.of(), lags.update(GroupLagsTest::end));
+        cluster.group("billing", 1, Map.of(orders(0), 90L));
+        lags.update();
+        cluster.silent.add(2);
+        assertEquals(new GroupLags.Sample(Map.of(), Lag.of(0, false)), lags.update());
     }
 
     @Test
-    void shouldNotCountWhatAShareGroupHasFinished() {
-        committed.put("billing", List.of(new GroupOffset(new TopicPartition("orders", 0), 10, 3, true)));
-        assertEquals(Map.of("billing", 3.0), lags.update(GroupLagsTest::end));
+    void shouldMarkOnlyTheSamplesThatLackACommit() {
+        // Given
+        History history = new History();
+        cluster.group("billing", 0, Map.of(orders(0), 100L));
+        history.add(1, Map.of(), Map.of(), lags.update());
+
+        // When
+        cluster.group("billing", 0, Map.of(orders(0), 100L, orders(1), 100L, orders(2), 100L));
+        history.add(2, Map.of(), Map.of(), lags.update());
+
+        // Then
+        for (Measure measure : List.of(Measure.LAG, Measure.GROUP_LAG)) {
+            List<Graph.Point> points = history.graph(measure, 60, name -> true).points();
+            assertEquals(
+                    List.of("at least ", ""),
+                    points.stream().map(point -> point.qualifier(0)).toList());
+            assertEquals(Map.of(), history.lowerLimits(measure));
+        }
     }
 }

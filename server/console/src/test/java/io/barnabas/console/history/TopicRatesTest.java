@@ -33,7 +33,6 @@ class TopicRatesTest {
         ends.put(FIRST, 160L);
         ends.put(SECOND, 60L);
         assertEquals(Map.of("orders", 2.0), afterAMinute());
-        assertEquals(160, rates.end(FIRST));
     }
 
     @Test
@@ -62,13 +61,5 @@ class TopicRatesTest {
         ends.put(FIRST, 0L);
         ends.put(SECOND, 60L);
         assertEquals(Map.of("orders", 1.0), afterAMinute());
-        assertEquals(0, rates.end(FIRST));
-    }
-
-    @Test
-    void shouldNotKnowTheEndsOfOtherTopics() {
-        rates.update();
-        assertEquals(-1, rates.end(new TopicPartition("payments", 0)));
-        assertEquals(-1, rates.end(new TopicPartition("orders", 2)));
     }
 }

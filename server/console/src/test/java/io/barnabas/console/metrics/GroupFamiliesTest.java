@@ -25,7 +25,8 @@ class GroupFamiliesTest {
                         "kafka_consumergroup_lag_sum{consumergroup=\"billing\",topic=\"orders\"} 12",
                         "kafka_consumergroup_lag{consumergroup=\"billing\",topic=\"orders\",partition=\"0\"} 5",
                         "kafka_consumergroup_lag{consumergroup=\"billing\",topic=\"orders\",partition=\"1\"} 7",
-                        "kafka_consumergroup_members{consumergroup=\"billing\"} 2"),
+                        "kafka_consumergroup_members{consumergroup=\"billing\"} 2",
+                        "kafka_consumergroup_messages_without_commit{consumergroup=\"billing\",topic=\"orders\"} 0"),
                 Samples.of(GroupFamilies.of(List.of(group))));
     }
 
@@ -38,5 +39,16 @@ class GroupFamiliesTest {
                 Samples.of(GroupFamilies.of(List.of(group))).stream()
                         .filter(line -> line.contains("lag"))
                         .toList());
+    }
+
+    @Test
+    void shouldReportMessagesWithoutACommitInsteadOfALagOfZero() throws IOException {
+        GroupOffset none =
+                new GroupOffset(new TopicPartition("orders", 0), GroupOffset.UNKNOWN, GroupOffset.UNKNOWN, false, 90);
+        assertEquals(
+                List.of(
+                        "kafka_consumergroup_members{consumergroup=\"billing\"} 1",
+                        "kafka_consumergroup_messages_without_commit{consumergroup=\"billing\",topic=\"orders\"} 90"),
+                Samples.of(GroupFamilies.of(List.of(new ConsumerGroup("billing", 1, List.of(none))))));
     }
 }

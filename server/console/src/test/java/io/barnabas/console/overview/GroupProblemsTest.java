@@ -8,18 +8,20 @@ import io.barnabas.console.page.Graph;
 import io.barnabas.console.page.Measure;
 import io.barnabas.console.page.Problem;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GroupProblemsTest {
     private static final Commands SECURED = new Commands("host:9092", true);
 
+    private final BitSet lowerLimits = new BitSet();
     private boolean isShareGroup;
 
     private List<Problem> find(float... lags) {
         List<Graph.Point> points = new ArrayList<>();
         for (float lag : lags) {
-            points.add(new Graph.Point(points.size(), new float[] {lag}));
+            points.add(new Graph.Point(points.size(), new float[] {lag}, lowerLimits));
         }
         return GroupProblems.find(
                 new Graph(Measure.GROUP_LAG, List.of("my group"), points), group -> isShareGroup, SECURED);
@@ -50,5 +52,12 @@ class GroupProblemsTest {
         Problem problem = find(0, 1_000, 2_000, 3_000, 4_000, 5_000).get(0);
         assertEquals("Share group my group falls behind", problem.title());
         assertTrue(problem.command().contains("kafka-share-groups.sh "), problem.command());
+    }
+
+    @Test
+    void shouldSayThatALagIsALowerLimit() {
+        lowerLimits.set(0);
+        assertTrue(
+                find(0, 1_000, 2_000, 3_000, 4_000, 5_000).get(0).explanation().startsWith("It has at least 5,000 "));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.cluster.Disks.Disk;
 import io.barnabas.console.cluster.FakeCluster;
@@ -130,5 +131,18 @@ class OverviewTest {
     void shouldCountACauseWithItsEffectsAsOneProblem() {
         problems.add(new Problem(true, "Cause", "Text", "", List.of(new Problem(true, "Effect", "Advice", ""))));
         assertShows("1 problem Critical Cause Text Critical Effect Advice");
+    }
+
+    @Test
+    void shouldRankAGroupWhoseLagIsUnknown() {
+        // Given
+        cluster.topic("__consumer_offsets", List.of(2))
+                .topic("orders", List.of(1), List.of(1))
+                .group("billing", 0, Map.of(new TopicPartition("orders", 0), 0L));
+        cluster.logs.put(new TopicPartition("orders", 1), new long[] {0, 100});
+        history = FakeHistory.ofLags(cluster);
+
+        // Then
+        assertShows("Lag at least 0 messages to read", "billing at least 0", "00:00 at least 0");
     }
 }

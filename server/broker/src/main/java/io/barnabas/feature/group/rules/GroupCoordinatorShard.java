@@ -340,16 +340,6 @@ public final class GroupCoordinatorShard implements CoordinatorShard {
         return CoordinatorResult.nothing();
     }
 
-    /** Counts the members of a group of any type. An unknown group has none. */
-    public CoordinatorResult countMembers(String groupId, Consumer<Integer> reply) {
-        ModernGroup group = groups.modern(groupId);
-        reply.accept(
-                group == null
-                        ? protocol.describe(groupId).members().size()
-                        : group.members().size());
-        return CoordinatorResult.nothing();
-    }
-
     /** Describes one group for DescribeGroups. An unknown group, or one of Kafka 4, is Dead. Authorized operations are not set. */
     public CoordinatorResult describeGroup(GroupRequest from, String groupId, Consumer<DescribedGroup> reply) {
         reply.accept(

@@ -150,8 +150,10 @@ class GroupLagIT {
             assertShows("/metrics", "kafka_consumergroup_members{consumergroup=\"billing\"} 1 ");
             assertShows(
                     "/topic/consumers?name=orders",
-                    " billing 3 3 days 1 Stable consumer workers 4 3 days 0 Empty share ");
-            assertShows("/group?name=billing", " till 3 orders 0-1 orders 0-1 ");
+                    " billing at least 3 partly no commit yet at least 3 days 1 Stable consumer"
+                            + " workers at least 4 partly no commit yet at least 3 days 0 Empty share ");
+            assertShows("/metrics", "_messages_without_commit{consumergroup=\"billing\",topic=\"orders\"} 10 ");
+            assertShows("/group?name=billing", " till at least 3 orders 0-1 orders 0-1 ");
             assertShows("/group?name=workers", " errors.deadletterqueue.topic.name none ");
         }
     }
