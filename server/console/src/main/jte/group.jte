@@ -1,3 +1,4 @@
+@import io.barnabas.console.history.History
 @import io.barnabas.console.page.Format
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.groups.GroupPage.Group
@@ -45,16 +46,29 @@
     @if(!page.explanation().isEmpty())
       <p>${page.explanation()}</p>
     @endif
-    <dl class="facts">
-      <div><dt>Type</dt><dd>${page.type()}</dd></div>
-      <div><dt>State</dt><dd>${page.state()}</dd></div>
-      <div><dt>Lag</dt><dd>${page.lag().text()}<small>messages</small></dd></div>
-      <div><dt>Time lag</dt><dd>${page.timeLag().isEmpty() ? "unknown" : page.timeLag()}<small>oldest unread message</small></dd></div>
-      <div><dt>Members</dt><dd>${page.memberCount()}</dd></div>
-      <div><dt>Coordinator</dt><dd>Broker ${page.coordinator()}</dd></div>
-    </dl>
-    @if(!page.withoutCommit().isEmpty())
-      <p><mark>Incomplete</mark> ${page.withoutCommit()}</p>
+    @if(!page.whyNoReset().isEmpty())
+      <p><small>${page.whyNoReset()}</small></p>
+    @endif
+    @if(!page.state().equals("Dead"))
+      <dl class="facts">
+        <div><dt>Type</dt><dd>${page.type()}</dd></div>
+        <div><dt>State</dt><dd>${page.state()}</dd></div>
+        <div><dt>Lag</dt><dd>${page.lag().text()}<small>messages</small></dd></div>
+        <div><dt>Time lag</dt><dd>${page.timeLag().isEmpty() ? "unknown" : page.timeLag()}<small>oldest unread message</small></dd></div>
+        <div><dt>Members</dt><dd>${page.memberCount()}</dd></div>
+        <div><dt>Coordinator</dt><dd>Broker ${page.coordinator()}</dd></div>
+      </dl>
+      @if(!page.withoutCommit().isEmpty())
+        <p><mark>Incomplete</mark> ${page.withoutCommit()}</p>
+      @endif
+      @if(page.lags().names().isEmpty())
+        <p class="empty">There is no graph of this group yet. The ${History.GROUPS} groups that lag most get a value once a minute.</p>
+      @else
+        <%-- The id changes with each sample. Until then a refresh keeps the graph, and the values under the mouse. --%>
+        <div id="lag-${page.lags().points().get(page.lags().points().size() - 1).timeMs()}" hx-preserve>
+          @template.graph(graph = page.lags(), title = "Lag in all topics, messages")
+        </div>
+      @endif
     @endif
     @if(!page.members().isEmpty())
       <h2>Members</h2>

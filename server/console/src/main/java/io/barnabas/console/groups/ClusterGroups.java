@@ -160,6 +160,11 @@ public final class ClusterGroups {
     /** The states and members of groups of all types. A group that does not exist is {@code Dead}. */
     public Map<String, GroupDescription> describe(Collection<String> ids) {
         Map<String, GroupDescription> described = new HashMap<>();
+        if (metadata.get().topic(InternalTopics.GROUP_METADATA) == null) {
+            // The first group creates the topic. Until then there is no coordinator to ask.
+            ids.forEach(id -> described.put(id, new GroupDescription(id, GroupDescription.CLASSIC, "Dead", List.of())));
+            return described;
+        }
         List<DescribeGroupsResponseData> classic = sendRequest(
                 ids, groups -> new DescribeGroupsRequestData().setGroups(groups), DESCRIBE_VERSION, described);
         classic.forEach(response ->

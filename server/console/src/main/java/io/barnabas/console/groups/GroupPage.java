@@ -8,6 +8,7 @@ import io.barnabas.console.cluster.TopicSettings.Setting;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
+import io.barnabas.console.page.Graph;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Slice;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -46,15 +48,25 @@ public final class GroupPage implements Page {
 
     private final ClusterGroups groups;
     private final PartitionOffsets offsets;
+    private final Function<String, Graph> graphs;
     private final boolean actions;
     private final int brokerId;
     private final Templates templates;
 
-    /** @param actions whether the page offers to reset offsets and to delete the group */
+    /**
+     * @param graphs returns the past lag of a group
+     * @param actions whether the page offers to reset offsets and to delete the group
+     */
     public GroupPage(
-            ClusterGroups groups, PartitionOffsets offsets, boolean actions, int brokerId, Templates templates) {
+            ClusterGroups groups,
+            PartitionOffsets offsets,
+            Function<String, Graph> graphs,
+            boolean actions,
+            int brokerId,
+            Templates templates) {
         this.groups = groups;
         this.offsets = offsets;
+        this.graphs = graphs;
         this.actions = actions;
         this.brokerId = brokerId;
         this.templates = templates;
@@ -100,6 +112,7 @@ public final class GroupPage implements Page {
      * @param memberCount can be larger than the number of rows
      * @param settings the most important ones of a share group, if the user may see them
      * @param resetTopics the topics whose offsets can be reset now
+     * @param whyNoReset empty if offsets can be reset, or actions are off
      */
     public record Group(
             String id,
@@ -113,11 +126,13 @@ public final class GroupPage implements Page {
             Lag lag,
             String withoutCommit,
             String timeLag,
+            Graph lags,
             String memberCount,
             List<MemberRow> members,
             Slice<PartitionRow> partitions,
             List<Setting> settings,
             List<String> resetTopics,
+            String whyNoReset,
             boolean canBeDeleted) {}
 
     @Override
@@ -127,7 +142,9 @@ public final class GroupPage implements Page {
             return Response.text(403, user.refusal(AclOperation.DESCRIBE, ResourceType.GROUP, id));
         }
         GroupDescription group = groups.describe(List.of(id)).get(id);
-        List<GroupOffset> committed = groups.committed(List.of(id)).get(id);
+        List<GroupOffset> committed = group != null && !group.exists()
+                ? List.of()
+                : groups.committed(List.of(id)).get(id);
         if (group == null || committed == null) {
             int coordinator = groups.coordinator(id);
             return Response.text(
@@ -259,12 +276,24 @@ public final class GroupPage implements Page {
                 Lag.of(group, counted),
                 withoutCommit(counted),
                 Lag.time(counted, lagsMs).text(),
+                graphs.apply(id),
                 Format.count(group.members().size()),
                 memberRows.subList(0, Math.min(memberRows.size(), MAX_MEMBERS)),
                 Slice.of(partitionRows, from, index -> address(id, sort, memberSort, index)),
                 settings(group, user),
                 actions && group.members().isEmpty() && !group.isShareGroup() ? topics(positions) : List.of(),
+                actions ? whyNoReset(group) : "",
                 actions && group.state().equals("Empty"));
+    }
+
+    private static String whyNoReset(GroupDescription group) {
+        if (group.isShareGroup()) {
+            return "To reset the offsets of a share group, stop its consumers and use kafka-share-groups.sh.";
+        }
+        return group.members().isEmpty()
+                ? ""
+                : "Offsets cannot be reset while the group has members, because they would overwrite them."
+                        + " Stop its consumers, and reload this page.";
     }
 
     private static String withoutCommit(List<GroupOffset> offsets) {

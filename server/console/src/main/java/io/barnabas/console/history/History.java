@@ -14,8 +14,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Samples of the cluster, one per minute of the last twelve hours. They take about 1 MB at most. Thread-safe. */
+/** Samples of the cluster, one per minute of the last twelve hours. They take about 2 MB at most. Thread-safe. */
 public final class History {
+    /** The number of groups whose lag is recorded. Each has a graph on its page. */
+    public static final int GROUPS = 200;
+
     static final int SAMPLES = 12 * 60;
     /** The most points of a graph. More would not be visible. */
     private static final int MAX_POINTS = 120;
@@ -42,7 +45,7 @@ public final class History {
 
     public History() {
         for (Measure measure : Measure.values()) {
-            series.put(measure, new TopSeries(SAMPLES));
+            series.put(measure, new TopSeries(SAMPLES, measure == Measure.GROUP_LAG ? GROUPS : TopSeries.SHOWN));
         }
     }
 
@@ -130,25 +133,31 @@ public final class History {
      * @param isVisible whether the user may see a name
      */
     public Graph graph(Measure measure, int minutes, Predicate<String> isVisible) {
-        return graph(measure, minutes, isVisible, 1);
+        return graph(measure, minutes, isVisible, 1, measure.isPerName());
+    }
+
+    /** The lag of a group in the last hour, also if it was 0. The graph has no line if the group is not recorded. */
+    public Graph lagOf(String group) {
+        return graph(Measure.GROUP_LAG, 60, group::equals, 1, false);
     }
 
     /** The same with at most one point per minute. The first samples after a start are closer to each other. */
     public Graph graphByMinute(Measure measure, int minutes, Predicate<String> isVisible) {
-        return graph(measure, minutes, isVisible, MINUTE_MS);
+        return graph(measure, minutes, isVisible, MINUTE_MS, measure.isPerName());
     }
 
     @SuppressWarnings("GuardedBy") // the stream ends inside this call
-    private synchronized Graph graph(Measure measure, int minutes, Predicate<String> isVisible, long minStepMs) {
+    private synchronized Graph graph(
+            Measure measure, int minutes, Predicate<String> isVisible, long minStepMs, boolean onlyBusiest) {
         long sinceMs = latestMs() - minutes * MINUTE_MS;
         int[] samples = IntStream.range(0, size)
                 .map(this::index)
                 .filter(sample -> timesMs[sample] > sinceMs)
                 .toArray();
         TopSeries all = series.get(measure);
-        List<String> names = measure.isPerName()
+        List<String> names = onlyBusiest
                 ? all.busiest(samples, isVisible)
-                : all.names().stream().sorted().toList();
+                : all.names().stream().filter(isVisible).sorted().toList();
         long stepMs =
                 samples.length <= MAX_POINTS ? minStepMs : MINUTE_MS * ((samples.length + MAX_POINTS - 1) / MAX_POINTS);
         List<Graph.Point> points = new ArrayList<>();

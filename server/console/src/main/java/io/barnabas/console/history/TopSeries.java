@@ -14,19 +14,21 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The time series of the names with the largest values (top N). It keeps twice as many as are shown, so that a name does not lose its
+ * The time series of the names with the largest values (top N). It keeps more than N names, so that a name does not lose its
  * history when it is idle for a while.
  */
 final class TopSeries {
     /** Names that are shown. */
     static final int SHOWN = 20;
 
-    static final int KEPT = 2 * SHOWN;
+    /** Names that are kept although they are not among the largest now. */
+    static final int SPARE = 20;
 
     /** The number of names whose newest value is kept. It is large, because a user may not be allowed to see the top ones. */
     private static final int RANKED = 1_000;
 
     private final int samples;
+    private final int top;
     private final Map<String, float[]> byName = new HashMap<>();
     /** The samples whose values are only lower limits, by name. */
     private final Map<String, BitSet> lowerLimits = new HashMap<>();
@@ -34,8 +36,9 @@ final class TopSeries {
     private Map<String, Double> latest = Map.of();
     private Map<String, String> latestLowerLimits = Map.of();
 
-    TopSeries(int samples) {
+    TopSeries(int samples, int top) {
         this.samples = samples;
+        this.top = top;
     }
 
     /** Sets the values of one sample. Names that are missing have no value there. */
@@ -43,7 +46,7 @@ final class TopSeries {
         List<String> ranked = largest(values, RANKED);
         latest = new LinkedHashMap<>();
         ranked.forEach(name -> latest.put(name, values.get(name)));
-        Set<String> largest = Set.copyOf(ranked.subList(0, Math.min(SHOWN, ranked.size())));
+        Set<String> largest = Set.copyOf(ranked.subList(0, Math.min(top, ranked.size())));
         largest.forEach(name -> {
             if (!byName.containsKey(name)) {
                 add(name, largest);
@@ -79,7 +82,7 @@ final class TopSeries {
     }
 
     private void add(String name, Set<String> largest) {
-        if (byName.size() == KEPT) {
+        if (byName.size() == top + SPARE) {
             byName.keySet().stream()
                     .filter(other -> !largest.contains(other))
                     .min(Comparator.comparingDouble(other -> sum(byName.get(other))))

@@ -11,6 +11,8 @@ import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.groups.GroupTable.Readers;
+import io.barnabas.console.history.FakeHistory;
+import io.barnabas.console.history.History;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.PathPrefix;
 import io.barnabas.console.page.Templates;
@@ -52,7 +54,8 @@ class GroupPagesTest {
     private final Set<String> denied = new HashSet<>();
     private final User user = FakeUser.without("alice", denied);
     private final GroupsPage groups = new GroupsPage(cluster.groups, cluster.offsets, 1, new Templates());
-    private final GroupPage group = new GroupPage(cluster.groups, cluster.offsets, true, 1, new Templates());
+    private final GroupPage group = new GroupPage(
+            cluster.groups, cluster.offsets, id -> FakeHistory.ofLags(cluster).lagOf(id), true, 1, new Templates());
 
     @BeforeEach
     void write() {
@@ -213,7 +216,8 @@ class GroupPagesTest {
         cluster.group("idle", 0, Map.of(READ, 1L));
         assertTrue(Html.of(group.show(Html.request("name", "idle"), user)).contains("/actions/offsets"));
         assertFalse(Html.of(group.show(Html.request("name", "billing"), user)).contains("/actions/offsets"));
-        GroupPage readOnly = new GroupPage(cluster.groups, cluster.offsets, false, 1, new Templates());
+        GroupPage readOnly =
+                new GroupPage(cluster.groups, cluster.offsets, new History()::lagOf, false, 1, new Templates());
         assertFalse(Html.of(readOnly.show(Html.request("name", "idle"), user)).contains("/actions/offsets"));
     }
 
@@ -266,5 +270,28 @@ class GroupPagesTest {
         assertFalse(Lag.of(GroupOffset.measure(List.of(offsets), cluster.offsets::find)
                         .apply(offsets))
                 .isComplete());
+    }
+
+    @Test
+    void shouldShowTheGraphOfAGroupWithoutLagOnAnotherCoordinator() {
+        cluster.group("quick", 1, Map.of(SECRET, 1_000_000L));
+        for (int i = 0; i < 100; i++) {
+            cluster.group("slow-" + i, 0, Map.of(SECRET, 0L));
+        }
+
+        assertShows(group.show(Html.request("name", "quick"), user), "Broker 2", "Time (UTC) quick 00:00 0 Partitions");
+    }
+
+    @Test
+    void shouldSayWhyOffsetsCannotBeReset() {
+        assertShows(group.show(Html.request("name", "billing"), user), "cannot be reset while the group has members");
+    }
+
+    @Test
+    void shouldSayThatAGroupDoesNotExistBeforeTheFirstOne() {
+        FakeCluster fresh = new FakeCluster(1);
+        GroupPage page = new GroupPage(fresh.groups, fresh.offsets, new History()::lagOf, true, 1, new Templates());
+
+        assertShows(page.show(Html.request("name", "billing"), user), "There is no such group.");
     }
 }

@@ -28,6 +28,7 @@ import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.history.FakeHistory;
+import io.barnabas.console.history.History;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Measure;
 import io.barnabas.console.page.Templates;
@@ -128,7 +129,7 @@ class Kafka4GroupPagesTest {
     }
 
     private Response page(String id) {
-        return new GroupPage(cluster.groups, cluster.offsets, true, 1, new Templates())
+        return new GroupPage(cluster.groups, cluster.offsets, new History()::lagOf, true, 1, new Templates())
                 .show(Html.request("name", id), user);
     }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class HistoryTest {
     private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
+    private static final int KEPT = TopSeries.SHOWN + TopSeries.SPARE;
 
     private final History history = new History();
 
@@ -80,7 +81,7 @@ class HistoryTest {
 
         // When
         Map<String, Double> others = new HashMap<>();
-        for (int i = 0; i < 3 * TopSeries.KEPT; i++) {
+        for (int i = 0; i < 3 * KEPT; i++) {
             others.clear();
             for (int j = 0; j < TopSeries.SHOWN; j++) {
                 others.put("topic-" + (i + j), 1.0);
@@ -92,7 +93,7 @@ class HistoryTest {
         Graph graph = history.graph(Measure.TOPIC_MESSAGES, 600, name -> true);
         assertEquals(TopSeries.SHOWN, graph.names().size());
         assertEquals("nightly", graph.names().get(0));
-        assertTrue(graph.names().contains("topic-" + (3 * TopSeries.KEPT - 1)), graph.names()::toString);
+        assertTrue(graph.names().contains("topic-" + (3 * KEPT - 1)), graph.names()::toString);
     }
 
     @Test
