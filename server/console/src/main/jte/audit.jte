@@ -22,11 +22,11 @@
       @for(var table : page.tables())
         <h2>${table.file()}</h2>
         <table>
-          <thead><tr><th>Time (UTC)</th><th class="number">Broker</th><th>User</th><th>Address</th><th>Operation</th><th>Resource</th><th>Result</th><th class="number">Count</th><th>Details</th></tr></thead>
+          <thead><tr><th class="utc">Time (UTC)</th><th class="number">Broker</th><th>User</th><th>Address</th><th>Operation</th><th>Resource</th><th>Result</th><th class="number">Count</th><th>Details</th></tr></thead>
           <tbody>
           @for(var row : table.rows())
             <tr>
-              <td class="short"><time datetime="${row.get("time")}">${row.time()}</time></td>
+              <td class="short"><time class="utc" datetime="${row.get("time")}">${row.time()}</time></td>
               <td class="number">${row.get("broker")}</td>
               <td class="text">${row.get("user")}</td>
               <td>${row.get("address")}</td>

@@ -78,7 +78,7 @@
               @for(var problem : broker.problems())
                 <div>
                   <mark class="${problem.isSevere() ? "bad" : null}">${problem.title()}</mark>
-                  <small>${problem.details()} <a href="/">What to do</a></small>
+                  <small><span class="utc">${problem.details()}</span> <a href="/">What to do</a></small>
                 </div>
               @endfor
             </td>

@@ -18,7 +18,7 @@
     @else
       <h2>Load</h2>
       @if(!page.missing().isEmpty())
-        <p><mark>Incomplete</mark> ${page.missing()}</p>
+        <p><mark>Incomplete</mark> <span class="utc">${page.missing()}</span></p>
       @endif
       <div class="graphs pairs">
         @for(var graph : page.load())

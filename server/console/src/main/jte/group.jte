@@ -29,7 +29,7 @@
               <option value="offset">the offset</option>
             </select>
           </label>
-          <label class="long">Time (UTC) <input name="time" type="datetime-local" step="1"></label>
+          <label class="long"><span class="utc">Time (UTC)</span> <input name="time" type="datetime-local" step="1"></label>
           <label>Offset <input name="offset" type="number" min="0"></label>
           <button>Preview</button>
         </form>

@@ -70,6 +70,7 @@
     <kbd aria-hidden="true">/</kbd>
     <div id="suggestions"></div>
   </form>
+  <select id="zone" aria-label="Time zone" title="Time zone" autocomplete="off"><option>UTC</option></select>
   <button id="theme" class="plain" aria-label="Switch between light and dark">@template.icon(name = "theme")</button>
   <p id="stale" role="status" hidden></p>
 </header>

@@ -3,7 +3,7 @@
 @param MessageRow row
 @param boolean isSingle
 <tr>
-  <td class="short">${row.time()}</td>
+  <td class="short utc">${row.time()}</td>
   <td class="number" data-name="Partition">${row.partition()}</td>
   <td class="number" data-name="Offset"><a href="${row.address()}">${row.offset()}</a></td>
   @if(row.value() == null)

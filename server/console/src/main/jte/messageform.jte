@@ -29,7 +29,7 @@
     <label>Key <input name="key" value="${form.key()}" placeholder="the exact key"></label>
     <label>Partition <input name="partition" type="number" min="0" max="${form.lastPartition()}" value="${form.partition()}" placeholder="all"></label>
     <label>From offset <input name="offset" type="number" min="0" value="${form.offset()}" placeholder="latest"></label>
-    <label>From time (UTC) <input name="time" type="datetime-local" step="1" value="${form.time()}"></label>
+    <label><span class="utc">From time (UTC)</span> <input name="time" type="datetime-local" step="1" value="${form.time()}"></label>
   </div>
   <details>
     <summary>Examples of filters</summary>

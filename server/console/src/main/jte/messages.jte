@@ -9,7 +9,7 @@
     @template.messageform(page = page, form = page.form())
   @endif
   <div class="title">
-    <h2>${page.title().isEmpty() ? "No result" : page.title()}</h2>
+    <h2 class="utc">${page.title().isEmpty() ? "No result" : page.title()}</h2>
     @if(!page.isSingle() && page.live() == null)
       <nav class="choices" aria-label="Order">
         <a href="${page.form().from("").address()}" aria-current="${page.form().hasStart() ? "false" : "true"}">Newest first</a>
@@ -20,7 +20,7 @@
   @template.messagestatus(page = page, progress = page.progress())
   @if(!page.rows().isEmpty() || page.hasMoreSteps())
     <table class="messages">
-      <thead><tr><th>Time (UTC)</th><th class="number">Partition</th><th class="number">Offset</th><th>Key</th><th>Value</th></tr></thead>
+      <thead><tr><th class="utc">Time (UTC)</th><th class="number">Partition</th><th class="number">Offset</th><th>Key</th><th>Value</th></tr></thead>
       <tbody id="rows">
       @if(page.live() != null && page.live().hasGap())
         <tr><td colspan="5" class="value"><em>Messages were left out here. A tail shows up to 50 each second.</em></td></tr>

@@ -116,7 +116,7 @@
           @else
             @template.graph(graph = page.graph(Measure.TRAFFIC))
             @if(!page.missingBrokers().isEmpty())
-              <p><small><mark>Incomplete</mark> ${page.missingBrokers()}</small></p>
+              <p><small><mark>Incomplete</mark> <span class="utc">${page.missingBrokers()}</span></small></p>
             @endif
           @endif
         </div>

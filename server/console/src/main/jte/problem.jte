@@ -3,7 +3,7 @@
 @param boolean isOpen = false
 <details open="${isOpen}">
   <summary><mark class="${problem.isSevere() ? "bad" : null}">${problem.isSevere() ? "Critical" : "Warning"}</mark> ${problem.title()}</summary>
-  <p>${problem.explanation()}</p>
+  <p class="utc">${problem.explanation()}</p>
   @if(!problem.command().isEmpty())
     <pre><code>${problem.command()}</code></pre>
   @endif

@@ -209,7 +209,7 @@ final class OffsetReset implements Action {
             return Math.max(
                     0, LocalDateTime.parse(text).toInstant(ZoneOffset.UTC).toEpochMilli());
         } catch (DateTimeParseException e) {
-            throw new ActionException("Enter a time in UTC, for example 2026-01-31T08:15.");
+            throw new ActionException("Enter a date and a time. In an address, write it in UTC: 2026-01-31T08:15.");
         }
     }
 

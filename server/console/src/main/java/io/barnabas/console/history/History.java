@@ -1,6 +1,7 @@
 package io.barnabas.console.history;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Graph;
 import io.barnabas.console.page.Measure;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ public final class History {
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         gaps.forEach((id, gap) -> {
             if (gap.timeMs() > latestMs() - minutes * MINUTE_MS) {
-                String end = gap.timeMs() == latestMs() ? "" : ", last at " + Graph.minute(gap.timeMs()) + " UTC";
+                String end = gap.timeMs() == latestMs() ? "" : ", last at " + Format.minute(gap.timeMs()) + " UTC";
                 byReason.computeIfAbsent(gap.reason() + end, reason -> new ArrayList<>())
                         .add(id.toString());
             }

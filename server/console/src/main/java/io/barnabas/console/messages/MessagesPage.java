@@ -342,7 +342,7 @@ public final class MessagesPage implements Page {
             return "Latest messages";
         }
         return form.offset().isEmpty()
-                ? "Messages since " + form.time().replace('T', ' ')
+                ? "Messages since " + form.time().replace('T', ' ') + " UTC"
                 : "Messages from offset " + form.offset();
     }
 

@@ -63,6 +63,12 @@ public final class Format {
         return TIME.format(Instant.ofEpochMilli(ms));
     }
 
+    /** The same to the minute: {@code 2026-01-31 08:15}. */
+    public static String minute(long ms) {
+        String time = time(ms);
+        return time.substring(0, time.lastIndexOf(':'));
+    }
+
     /**
      * A point in time for the attribute {@code datetime}: {@code 2026-01-31T08:15:00.123Z}.
      *

@@ -47,12 +47,8 @@ public record Graph(Measure measure, List<String> names, List<Point> points) {
 
         /** The time to the minute, in UTC. */
         public String minute() {
-            return Graph.minute(timeMs);
+            return MINUTE.format(Instant.ofEpochMilli(timeMs));
         }
-    }
-
-    public static String minute(long timeMs) {
-        return MINUTE.format(Instant.ofEpochMilli(timeMs));
     }
 
     /** The points of an SVG polyline for a name, in a box of 100 by 100 with 0 at the bottom. Empty without two known values. */

@@ -1,6 +1,6 @@
 "use strict";
 /*
- * Graphs, live parts, the search box, the theme and copying of commands. All pages work without it.
+ * Graphs, live parts, the search box, the theme, the time zone and copying of commands. All pages work without it.
  *
  * <table class="graph"> becomes a graph with one line per column. With class="graph each", every column gets a small graph of
  * its own. The first column has <time datetime="...">. Other cells have a plain number, or nothing if the value is unknown. The
@@ -37,8 +37,72 @@ function shortNumber(value, unit) {
   return `${Number(number.toPrecision(3))} ${PREFIXES[prefix]}${unit}`.trim();
 }
 
+/** UTC or the browser's zone. The broker and all addresses know only UTC, so a shared address means the same instant everywhere. */
+let zone = "UTC";
+const zoneChoice = document.getElementById("zone");
+const timeFields = document.querySelectorAll("[type=datetime-local]");
+
+/** An instant in the chosen zone, as 2026-01-31T08:15:00.123. Empty if it is invalid. */
+function inZone(ms) {
+  const offsetMs = zone === "UTC" ? 0 : new Date(ms).getTimezoneOffset() * 60_000;
+  return new Date(ms - offsetMs).toJSON()?.slice(0, -1) ?? "";
+}
+
+/** Converts "2026-01-31 08:15", also with seconds and "UTC", the brokers' "08:15 UTC on 2026-01-31", and the label "(UTC)". */
+function textInZone(text) {
+  return text
+    .replace(/(\d\d:\d\d) UTC on (\d{4}-\d\d-\d\d)/g, "$2 $1 UTC")
+    .replace(/\b(\d{4}-\d\d-\d\d) (\d\d:\d\d)/g, (all, day, time) => inZone(Date.parse(`${day}T${time}Z`)).slice(0, 16).replace("T", " "))
+    .replace(/(?<=\d |\()UTC\b/g, zone);
+}
+
+function fieldInZone(field) {
+  return inZone(Date.parse(`${field.dataset.utc}Z`));
+}
+
+/** An unchanged field keeps its instant, because an hour occurs twice when summer time ends. */
+function fieldInUtc(field) {
+  if (zone === "UTC" || field.value === "") return field.value;
+  if (field.valueAsNumber === Date.parse(`${fieldInZone(field)}Z`)) return field.dataset.utc;
+  return new Date(field.value).toJSON()?.slice(0, 19) ?? field.value;
+}
+
+function convertTexts(selector) {
+  document.querySelectorAll(selector).forEach((text) => (text.textContent = textInZone((text.dataset.utc ??= text.textContent))));
+}
+
+function setUpZone() {
+  const local = Intl.DateTimeFormat().resolvedOptions().timeZone ?? "local time";
+  if (local !== "UTC") zoneChoice.add(new Option(local));
+  try {
+    if (localStorage.getItem("barnabas-zone") === "local") zone = zoneChoice.value = local;
+  } catch {
+    // The browser blocks storage.
+  }
+  for (const field of timeFields) {
+    field.dataset.utc = field.defaultValue;
+    // Not the value: after "Back", the browser restores what was entered.
+    field.defaultValue = fieldInZone(field);
+    field.form.addEventListener("formdata", ({ formData }) => formData.set(field.name, fieldInUtc(field)));
+  }
+  zoneChoice.addEventListener("change", switchZone);
+}
+
+function switchZone() {
+  timeFields.forEach((field) => (field.dataset.utc = fieldInUtc(field)));
+  zone = zoneChoice.value;
+  timeFields.forEach((field) => (field.value = fieldInZone(field)));
+  convertTexts(".utc");
+  redrawGraphs();
+  try {
+    localStorage.setItem("barnabas-zone", zone === "UTC" ? "" : "local");
+  } catch {
+    // The browser blocks storage, so the choice ends with this page.
+  }
+}
+
 function timeOfDay(seconds) {
-  return new Date(seconds * 1000).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
+  return inZone(seconds * 1000).slice(11, 16);
 }
 
 function timeRange(min, max) {
@@ -88,6 +152,7 @@ function addChart(parent, title, names, columns, height, unit) {
   const chart = new uPlot({
     width: caption.clientWidth,
     height,
+    tzDate: (seconds) => (zone === "UTC" ? uPlot.tzDate(new Date(seconds * 1000), "Etc/UTC") : new Date(seconds * 1000)),
     cursor: { y: false, sync: { key: "time" } },
     legend: { markers: { width: 0, fill: (plot, line) => plot.series[line].stroke?.() } },
     scales: {
@@ -106,7 +171,7 @@ function addChart(parent, title, names, columns, height, unit) {
       { ...axis, grid, size: 46 + 7 * unit.length, space: 32, values: (plot, ticks) => ticks.map((tick) => shortNumber(tick, unit)) },
     ],
     series: [
-      { label: "", value: (plot, time) => timeOfDay(time ?? times.at(-1)) },
+      { label: "", value: (plot, time) => `${timeOfDay(time ?? times.at(-1))} ${zone}` },
       ...lines.map((values, index) => lineOf(names[index], values, index, unit, lines.length <= 2)),
     ],
   }, [times, ...lines.map((values) => values.map(numberOf))], figure);
@@ -260,6 +325,7 @@ function wrapTables() {
 }
 
 function onNewContent() {
+  convertTexts(".utc:not([data-utc])");
   wrapTables();
   dropOldMessages();
   drawGraphs();
@@ -367,6 +433,7 @@ function switchTheme() {
   }
 }
 
+setUpZone();
 onNewContent();
 focusSortedColumn();
 systemIsDark.addEventListener("change", redrawGraphs);

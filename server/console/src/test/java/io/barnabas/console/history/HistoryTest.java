@@ -117,7 +117,7 @@ class HistoryTest {
 
         // Then
         assertEquals(
-                "The traffic in bytes lacks broker 2 (silent, last at 00:01 UTC) and brokers 3, 4 (Apache).",
+                "The traffic in bytes lacks broker 2 (silent, last at 1970-01-01 00:01 UTC) and brokers 3, 4 (Apache).",
                 history.missingBrokers(60));
         assertEquals("The traffic in bytes lacks brokers 3, 4 (Apache).", history.missingBrokers(5));
     }

@@ -140,6 +140,10 @@ final class Browser implements AutoCloseable {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
     }
 
+    void emulateZone(String zone) throws IOException, InterruptedException {
+        devTools("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+    }
+
     private void devTools(String command, Map<String, Object> parameters) throws IOException, InterruptedException {
         send("POST", session + "/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
     }

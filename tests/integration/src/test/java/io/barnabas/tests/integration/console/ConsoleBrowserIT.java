@@ -20,6 +20,9 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +39,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clicks through the balancer's actions in a real browser. Broker 1 runs the balancer and has all replicas at first, and the console
+ * Clicks through the balancer's actions and the time zones in a real browser. Broker 1 runs the balancer and has all replicas at first, and the console
  * is that of broker 2. {@code -Dscreenshots=FOLDER} saves a picture of each page.
  */
 @Tag("thorough")
@@ -90,6 +93,7 @@ class ConsoleBrowserIT {
             drain();
             refuseToDrainTheLastBroker();
             undrain();
+            switchZone();
 
             List<Boolean> intact = new ArrayList<>();
             Events.forEach(cluster.bootstrap(), TOPIC, Map.of(), record -> intact.add(VALUE.equals(record.value())));
@@ -197,6 +201,44 @@ class ConsoleBrowserIT {
         // Then: the balancer only suggests to fill it again.
         assertFalse(browser.awaitText("6 moves with 11 MB to copy").contains("drained"));
         assertEquals(List.of(12L, 0L), replicaCounts());
+    }
+
+    private void switchZone() throws Exception {
+        // Given: the second 02:30 of the night in which Berlin's summer time ends.
+        browser.emulateZone("Europe/Berlin");
+        browser.open("http://127.0.0.1:" + httpPort + "/messages?topic=orders&partition=0&time=2020-10-25T01:30");
+        browser.awaitText("Messages since 2020-10-25 01:30 UTC");
+        browser.awaitText("xxx");
+        String cell = "return document.querySelector('#rows td').textContent.replace(' ', 'T')";
+        Instant written = Instant.parse(browser.run(cell).asText() + "Z");
+
+        // When
+        browser.run("document.getElementById('zone').focus()");
+        browser.press("E");
+
+        // Then
+        assertFalse(browser.awaitText("Messages since 2020-10-25 02:30 Europe/Berlin")
+                .contains("UTC"));
+        assertEquals(
+                LocalDateTime.ofInstant(written, ZoneId.of("Europe/Berlin")),
+                LocalDateTime.parse(browser.run(cell).asText()));
+        String field = "document.querySelector('[type=datetime-local]')";
+        assertEquals(
+                "2020-10-25T02:30", browser.run("return " + field + ".value").asText());
+        assertEquals(
+                "2020-10-25T01:30",
+                browser.run("return new FormData(" + field + ".form).get('time')")
+                        .asText());
+
+        // When
+        browser.run(field + ".value = '2020-07-01T12:00'");
+        browser.click("Search");
+
+        // Then: the address has UTC, and other pages keep the zone.
+        browser.awaitText("Messages since 2020-07-01 12:00:00 Europe/Berlin");
+        assertTrue(browser.run("return location.search").asText().contains("time=2020-07-01T10%3A00"));
+        browser.open("http://127.0.0.1:" + httpPort + "/graphs");
+        browser.awaitText("Europe/Berlin");
     }
 
     private String preview(String name, String... parts) throws Exception {
