@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.text.ParseException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -32,11 +33,18 @@ public final class SchemaLibraries {
     private static final Map<String, String> TIME_LIMITS =
             Map.of("http.connect.timeout.ms", "2000", "http.read.timeout.ms", "5000");
 
+    private static final AtomicInteger LOADED_CLASSES = new AtomicInteger();
+
     /** It stays open as long as the broker runs. */
     @GuardedBy("SchemaLibraries.class")
     private static ClassLoader loader;
 
     private SchemaLibraries() {}
+
+    /** The number of classes that have come from the libraries. It grows while they load, which happens bit by bit. */
+    public static int loadedClasses() {
+        return LOADED_CLASSES.get();
+    }
 
     /** Creates encoders that use the registry of a broker. Null if it has none. */
     public static Supplier<SchemaEncoder> encoders(KafkaConfig config) {
@@ -117,7 +125,11 @@ public final class SchemaLibraries {
         protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
             Class<?> loaded = findLoadedClass(name);
             try {
-                return loaded == null ? findClass(name) : loaded;
+                if (loaded == null) {
+                    loaded = findClass(name);
+                    LOADED_CLASSES.incrementAndGet();
+                }
+                return loaded;
             } catch (ClassNotFoundException e) {
                 return super.loadClass(name, resolve);
             }

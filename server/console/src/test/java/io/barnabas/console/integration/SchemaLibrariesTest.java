@@ -1,6 +1,7 @@
 package io.barnabas.console.integration;
 
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Ascii;
 import io.barnabas.common.FieldFilter;
@@ -13,8 +14,10 @@ class SchemaLibrariesTest {
     void shouldPreferItsOwnGuavaToThatOfAPlugin() throws Exception {
         URL[] guava = {Ascii.class.getProtectionDomain().getCodeSource().getLocation()};
 
+        int before = SchemaLibraries.loadedClasses();
         try (ChildFirstLoader loader = new ChildFirstLoader(guava, getClass().getClassLoader())) {
             assertSame(loader, loader.loadClass(Ascii.class.getName()).getClassLoader());
+            assertTrue(SchemaLibraries.loadedClasses() > before);
             assertSame(FieldFilter.class, loader.loadClass(FieldFilter.class.getName()));
         }
     }
