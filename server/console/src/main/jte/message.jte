@@ -1,15 +1,20 @@
 @import io.barnabas.console.messages.MessagesPage.MessageRow
 @import io.barnabas.console.page.Format
+@import java.util.List
 @param MessageRow row
+@param List<String> columns
 @param boolean isSingle
 <tr>
   <td class="short utc">${row.time()}</td>
   <td class="number" data-name="Partition">${row.partition()}</td>
   <td class="number" data-name="Offset"><a href="${row.address()}">${row.offset()}</a></td>
   @if(row.value() == null)
-    <td colspan="2" class="value"><em>${row.note()}</em></td>
+    <td colspan="${2 + columns.size()}" class="value"><em>${row.note()}</em></td>
   @else
     <td class="key" data-name="Key">@template.field(field = row.key(), ifMissing = "no key")</td>
+    @for(int i = 0; i < columns.size(); i++)
+      <td class="field" data-name="${columns.get(i)}">@if(row.cells().get(i) == null)<em>not decoded</em>@else${row.cells().get(i)}@endif</td>
+    @endfor
     <td class="value">
       <details open="${isSingle}">
         <summary>

@@ -13,7 +13,6 @@
     <div class="buttons">
       <button>@template.icon(name = "search")Search</button>
       <button name="tail" value="0" class="plain">Live tail</button>
-      <button name="download" value="true" class="plain" title="JSON lines, from the offset or time on, or else from the oldest message">Download</button>
     </div>
   </div>
   @if(isWrong)
@@ -31,6 +30,28 @@
     <label>From offset <input name="offset" type="number" min="0" value="${form.offset()}" placeholder="latest"></label>
     <label><span class="utc">From time (UTC)</span> <input name="time" type="datetime-local" step="1" value="${form.time()}"></label>
   </div>
+  <div>
+    @template.formatchoice(label = "Key format", name = SearchForm.KEY_FORMAT, chosen = form.keyFormat())
+    @template.formatchoice(label = "Value format", name = SearchForm.VALUE_FORMAT, chosen = form.valueFormat())
+    <div class="buttons downloads" role="group" aria-label="Download" title="From the offset or time on, or else from the oldest message">
+      <small>Download</small>
+      <button name="download" value="csv" class="plain">CSV</button>
+      <button name="download" value="jsonl" class="plain">JSON Lines</button>
+      <button name="download" value="true" class="plain">Exact bytes</button>
+    </div>
+  </div>
+  <details class="fields">
+    <summary>Fields as columns</summary>
+    <div id="fields">
+      @for(var field : page.fields())
+        <label><input type="checkbox" name="columns" value="${field}" checked="${form.columns().contains(field)}"> ${field}</label>
+      @endfor
+    </div>
+    <div>
+      <label>Other fields <input name="columns" placeholder="value.items[1].price, key.id" spellcheck="false" autocapitalize="off"></label>
+      <button name="${page.live() == null ? null : "tail"}" value="0" class="plain">Show columns</button>
+    </div>
+  </details>
   <details>
     <summary>Examples of filters</summary>
     <dl>

@@ -4,7 +4,7 @@
 @param Frame frame
 @param Messages page
 @template.layout(frame = frame, content = @`
-  @template.topictabs(frame = frame, topic = page.form().topic(), current = TopicTab.MESSAGES)
+  @template.topictabs(frame = frame, topic = page.form().topic(), current = TopicTab.MESSAGES, form = page.form())
   @if(!page.isSingle())
     @template.messageform(page = page, form = page.form())
   @endif
@@ -20,13 +20,17 @@
   @template.messagestatus(page = page, progress = page.progress())
   @if(!page.rows().isEmpty() || page.hasMoreSteps())
     <table class="messages">
-      <thead><tr><th class="utc">Time (UTC)</th><th class="number">Partition</th><th class="number">Offset</th><th>Key</th><th>Value</th></tr></thead>
+      <thead><tr><th class="utc">Time (UTC)</th><th class="number">Partition</th><th class="number">Offset</th><th>Key</th>
+        @for(var column : page.form().columns())
+          <th class="field">${column}</th>
+        @endfor
+        <th>Value</th></tr></thead>
       <tbody id="rows">
       @if(page.live() != null && page.live().hasGap())
-        <tr><td colspan="5" class="value"><em>Messages were left out here. A tail shows up to 50 each second.</em></td></tr>
+        <tr><td colspan="${5 + page.form().columns().size()}" class="value"><em>Messages were left out here. A tail shows up to 50 each second.</em></td></tr>
       @endif
       @for(var row : page.rows())
-        @template.message(row = row, isSingle = page.isSingle())
+        @template.message(row = row, columns = page.form().columns(), isSingle = page.isSingle())
       @endfor
       </tbody>
     </table>

@@ -21,7 +21,7 @@
       @elseif(page.hasMoreSteps())
         <%-- The timer repeats a step that has failed. --%>
         <p id="step" class="search" hx-get="${progress.step()}" hx-trigger="load delay:200ms, every 2s, resume" hx-sync="this:drop" hx-select="#rows > tr"
-          hx-target="#rows" hx-swap="beforeend" hx-select-oob="#status,#more">
+          hx-target="#rows" hx-swap="beforeend" hx-select-oob="#status,#more${progress.found() == 0 ? ",#fields" : ""}">
           @if(progress.left() > 0)
             <progress aria-label="Searched" value="${progress.searched()}" max="${progress.searched() + progress.left()}"></progress>
           @else

@@ -44,6 +44,9 @@ public final class Json {
                     .build())
             .build();
 
+    /** Valid JSON, which is written as it is. */
+    public record Raw(String json) {}
+
     private Json() {}
 
     /**
@@ -134,6 +137,8 @@ public final class Json {
                 write(out, element);
             }
             out.writeEndArray();
+        } else if (value instanceof Raw raw) {
+            out.writeRawValue(raw.json());
         } else if (value instanceof byte[] bytes) {
             out.writeBinary(bytes);
         } else {

@@ -1,5 +1,7 @@
 package io.barnabas.common;
 
+import java.util.List;
+
 /**
  * Encodes keys and values with the schemas of their topic. It never registers a schema. The interface is in this module because
  * the console loads the implementation with a class loader of its own.
@@ -23,6 +25,14 @@ public interface SchemaEncoder {
      * @param example the beginning of a recent key or value of the topic, with its prefix; null if they have none
      */
     Encoded encode(String topic, boolean isKey, byte[] example, String json);
+
+    /**
+     * Checks that data may be written without encoding it: no schema that applies has an encryption rule.
+     *
+     * @param examples keys or values that seem to begin with a prefix. Those whose schemas do not exist are ignored
+     * @return whether the topic's subject or the schema of an example exists
+     */
+    boolean checkUnencrypted(String topic, boolean isKey, List<byte[]> examples);
 
     /** Checks that data with its prefix fits a version of the topic's subject. Returns null if there is no such subject. */
     Encoded check(String topic, boolean isKey, byte[] data);

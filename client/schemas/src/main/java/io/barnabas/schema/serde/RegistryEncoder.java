@@ -87,6 +87,22 @@ public final class RegistryEncoder implements SchemaEncoder {
         }
     }
 
+    @Override
+    public boolean checkUnencrypted(String topic, boolean isKey, List<byte[]> examples) {
+        boolean hasSchema = latest(subject(topic, isKey)) != null;
+        for (byte[] example : examples) {
+            try {
+                registry.byIdToWrite(SchemaPrefix.schemaId(example));
+                hasSchema = true;
+            } catch (SchemaRegistryException e) {
+                if (!e.isUnknownSchema()) {
+                    throw e;
+                }
+            }
+        }
+        return hasSchema;
+    }
+
     private Target choose(String subject, boolean isKey, byte[] example) {
         RegisteredSchema latest = latest(subject);
         // With another id, an equal key would have other bytes. Partitioning and compaction compare the bytes.

@@ -1,6 +1,7 @@
 package io.barnabas.schema.serde;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import io.barnabas.schema.client.FakeRegistry;
 import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +86,23 @@ class RegistryEncoderTest {
     private static void assertRefused(String reason, Executable call) {
         String message = assertThrows(RecordFormatException.class, call).getMessage();
         assertTrue(message.contains(reason), message);
+    }
+
+    @Test
+    void shouldFindEncryptionRulesWithoutEncoding() {
+        List<byte[]> examples = List.of(HEX.parseHex("0000000007000000"));
+        registry.respond(LATEST, 404, "{\"error_code\": 40401}");
+        registry.respond("GET /schemas/ids/7", 404, "{\"error_code\": 40403}");
+        assertFalse(encoder.checkUnencrypted("orders", false, examples));
+        ObjectNode schema = schema(7, "AVRO", "\"int\"");
+        store(schema);
+        assertTrue(encoder.checkUnencrypted("orders", false, examples));
+
+        schema.putObject("ruleSet").putArray("domainRules").addObject().put("type", "ENCRYPT");
+        store(schema);
+        assertThrows(SchemaRegistryException.class, () -> encoder.checkUnencrypted("orders", false, examples));
+        setLatest(schema);
+        assertThrows(SchemaRegistryException.class, () -> encoder.checkUnencrypted("orders", false, List.of()));
     }
 
     @ParameterizedTest

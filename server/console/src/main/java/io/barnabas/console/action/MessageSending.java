@@ -21,10 +21,12 @@ import io.barnabas.common.record.Record;
 import io.barnabas.console.access.User;
 import io.barnabas.console.action.TopicSchemas.Part;
 import io.barnabas.console.cluster.TopicSettings;
+import io.barnabas.console.messages.FieldFormat;
 import io.barnabas.console.messages.FieldText;
 import io.barnabas.console.messages.Message;
 import io.barnabas.console.messages.MessageSearch;
 import io.barnabas.console.messages.MessagesPage;
+import io.barnabas.console.messages.SearchForm;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.http.Request;
@@ -92,12 +94,15 @@ final class MessageSending {
         TopicSchemas schemas = new TopicSchemas(topic, search, encoders, user);
         Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
         Map<Part, byte[]> bytes = new EnumMap<>(Part.class);
+        Map<Part, FieldFormat> formats = Map.of(
+                Part.KEY, format(request, SearchForm.KEY_FORMAT), Part.VALUE, format(request, SearchForm.VALUE_FORMAT));
+        List<String> warnings = new ArrayList<>();
         texts.forEach((part, text) -> {
-            Encoded result = schemas.encode(part, text);
+            Encoded result = schemas.encode(part, formats.get(part), text, warnings);
             encoded.put(part, result);
             if (result == null) {
                 bytes.put(part, text.getBytes(UTF_8));
-            } else if (schemas.usesHeader(part)) {
+            } else if (formats.get(part).usesSchemas() && schemas.usesHeader(part)) {
                 headers.add(new Header(part.header, result.prefix()));
                 bytes.put(part, result.payload());
             } else {
@@ -109,20 +114,64 @@ final class MessageSending {
         int partition = chosen.isEmpty()
                 ? partitionOf(content.key, topic)
                 : (int) Checks.number(chosen, "partition", topic.partitionCount() - 1);
-        texts.keySet().removeIf(part -> encoded.get(part) != null);
-        return plan("Produce a message", new ArrayList<>(), topic, partition, content, encoded, confirming -> {
-            requireNoSchema(topic, texts, confirming);
-            return content;
-        });
+        texts.keySet()
+                .removeIf(part -> encoded.get(part) != null && formats.get(part).usesSchemas());
+        ActionPlan plan =
+                plan("Produce a message", new ArrayList<>(warnings), topic, partition, content, encoded, confirming -> {
+                    requireNoNewSchema(topic, texts, formats, warnings, confirming);
+                    return content;
+                });
+        return withFormats(plan, topic, partition, formats);
     }
 
-    /** Checks again that the topic has no schema. Its first producer can have registered one since the preview. */
-    private void requireNoSchema(TopicImage topic, Map<Part, String> texts, User user) {
+    /** Makes the plan lead to a page that can decode the new message. */
+    private static ActionPlan withFormats(
+            ActionPlan plan, TopicImage topic, int partition, Map<Part, FieldFormat> formats) {
+        String next = Address.of(
+                MessagesPage.PATH,
+                MessagesPage.TOPIC,
+                topic.name(),
+                MessagesPage.PARTITION,
+                Integer.toString(partition),
+                SearchForm.KEY_FORMAT,
+                formats.get(Part.KEY).parameter(),
+                SearchForm.VALUE_FORMAT,
+                formats.get(Part.VALUE).parameter());
+        return new ActionPlan(
+                plan.subject(),
+                plan.title(),
+                plan.warning(),
+                plan.notes(),
+                plan.columns(),
+                plan.rows(),
+                next,
+                plan.change());
+    }
+
+    private static FieldFormat format(Request request, String parameter) {
+        try {
+            return FieldFormat.of(request.parameter(parameter));
+        } catch (IllegalArgumentException e) {
+            throw new ActionException(e.getMessage());
+        }
+    }
+
+    /** Checks the parts without a schema again. A producer can have registered a schema or an encryption rule since the preview. */
+    private void requireNoNewSchema(
+            TopicImage topic,
+            Map<Part, String> texts,
+            Map<Part, FieldFormat> formats,
+            List<String> shownWarnings,
+            User user) {
         if (!texts.isEmpty()) {
             TopicSchemas schemas = new TopicSchemas(topic, search, encoders, user);
-            if (texts.entrySet().stream().anyMatch(text -> schemas.encode(text.getKey(), text.getValue()) != null)) {
-                throw new ActionException("The topic has a schema now. Nothing was sent.");
-            }
+            texts.forEach((part, text) -> {
+                List<String> warnings = new ArrayList<>();
+                Encoded encoded = schemas.encode(part, formats.get(part), text, warnings);
+                if (formats.get(part).usesSchemas() ? encoded != null : !shownWarnings.containsAll(warnings)) {
+                    throw new ActionException("The topic has a schema now. Nothing was sent.");
+                }
+            });
         }
     }
 

@@ -5,6 +5,7 @@ import io.barnabas.common.SchemaEncoder.Encoded;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
+import io.barnabas.console.messages.FieldFormat;
 import io.barnabas.console.messages.Filter;
 import io.barnabas.console.messages.Message;
 import io.barnabas.console.messages.MessageSearch;
@@ -15,8 +16,10 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The schemas of one topic, for one preview. They come from the topic's subjects in the registry, and from its newest messages,
@@ -87,19 +90,60 @@ final class TopicSchemas {
                 new MessageSearch.Query(topic.name(), ends, true, new Filter("", ""), EXAMPLES, EXAMPLE_BYTES));
     }
 
-    /** Encodes text for the topic. Returns null if this part of its messages has no schema. */
-    Encoded encode(Part part, String text) {
+    /**
+     * Encodes text for the topic. Returns null if the format is automatic, and this part of its messages has no schema. A format without
+     * schemas gives an empty prefix.
+     *
+     * @param notes gets a warning if the format ignores a schema
+     */
+    Encoded encode(Part part, FieldFormat format, String text, List<String> notes) {
         Message example = example(part);
-        if (encoders == null && example != null) {
+        byte[] bytes = example == null ? null : part.withPrefix(example);
+        boolean isBinary = example != null
+                && !usesHeader(part)
+                && format != FieldFormat.REGISTRY
+                && (FieldFormat.namesSchemaZero(bytes) || part.of(example).size() == format.sizeBytes());
+        if (encoders == null && example != null && !isBinary) {
             throw new ActionException("The " + part.noun + "s of " + topic + " begin like those with a schema, but this"
                     + " broker has no schema registry. Set confluent.schema.registry.url.");
         }
-        byte[] bytes = example == null ? null : part.withPrefix(example);
-        Encoded encoded = call(part, encoder -> encoder.encode(topic, part == Part.KEY, bytes, text));
+        if (!format.usesSchemas()) {
+            return encodeWithoutSchema(part, format, text, bytes, notes);
+        }
+        Encoded encoded = call(part, encoder -> encoder.encode(topic, part == Part.KEY, isBinary ? null : bytes, text));
         if (encoded == null) {
             requireKnownFormat();
+            if (isBinary) {
+                throw new ActionException("The " + part.noun + "s of " + topic + " are binary. Choose their format.");
+            } else if (format == FieldFormat.REGISTRY) {
+                throw new ActionException("The console finds no schema for the " + part.noun + "s of " + topic + ".");
+            }
         }
         return encoded;
+    }
+
+    private Encoded encodeWithoutSchema(
+            Part part, FieldFormat format, String text, byte[] example, List<String> notes) {
+        byte[] bytes;
+        try {
+            bytes = format.encode(text);
+        } catch (IllegalArgumentException e) {
+            throw new ActionException("The " + part.noun + " cannot be sent. " + e.getMessage());
+        }
+        requireKnownFormat();
+        // In hex, a user can write the prefix of any schema.
+        boolean namesSchema = format.sizeBytes() == 0 && SchemaId.read(ByteBuffer.wrap(bytes)) != null;
+        List<byte[]> examples = Stream.of(example, namesSchema ? bytes : null)
+                .filter(Objects::nonNull)
+                .toList();
+        call(part, encoder -> {
+            if (encoder.checkUnencrypted(topic, part == Part.KEY, examples)) {
+                notes.add("A schema applies to the " + part.noun + ", but the format " + format.title()
+                        + " ignores it. Consumers that expect the schema can fail at this message.");
+            }
+            return null;
+        });
+        return new Encoded("none, " + format.title(), format.decode(bytes), new byte[0], bytes);
     }
 
     /** Whether the topic's producers name the schema in a header, and not in the first bytes. */

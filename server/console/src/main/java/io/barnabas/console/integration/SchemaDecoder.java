@@ -48,6 +48,11 @@ public final class SchemaDecoder {
         return converter != null;
     }
 
+    /** Whether the registry has just failed to answer. Nothing is decoded meanwhile. */
+    public boolean isRegistryDown() {
+        return time.milliseconds() < silentUntilMs;
+    }
+
     /**
      * Returns null if the data has no schema.
      *
@@ -67,7 +72,7 @@ public final class SchemaDecoder {
         if (converter == null || id == null) {
             return null;
         }
-        if (time.milliseconds() < silentUntilMs) {
+        if (isRegistryDown()) {
             return new Decoded(id, null, "the schema registry does not answer");
         }
         try {

@@ -1,18 +1,17 @@
 package io.barnabas.console.messages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barnabas.common.Failures;
-import io.barnabas.common.Json;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.console.messages.Message.Field;
 import io.barnabas.console.page.Format;
 import io.barnabas.http.Body;
 import io.barnabas.server.link.PartitionOffsets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -22,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams messages as JSON lines, one partition after the other, up to the end offsets at the start of the download. A thread produces the
- * next part when the client has received the last one. A line with the member {@code problem} says that messages are missing.
+ * Streams messages as a file, one partition after the other, up to the end offsets at the start of the download. A thread produces the
+ * next part when the client has received the last one.
  */
 final class Download implements Body {
     /** For the fetched batches and the written lines together. */
@@ -39,6 +38,8 @@ final class Download implements Body {
     private final String topic;
     private final Budget budget;
     private final BatchSearch batches;
+    private final MessageDecoder decoder;
+    private final DownloadFormat format;
     private final Runnable onEnd;
     /** The next offset of each partition that is not complete. */
     private final NavigableMap<Integer, Long> positions = new TreeMap<>();
@@ -50,17 +51,20 @@ final class Download implements Body {
     private CompletableFuture<Boolean> made = CompletableFuture.completedFuture(true);
 
     /** @param onEnd called once, when the download uses no thread any more */
-    Download(MessageSearch search, String topic, Filter filter, Runnable onEnd) {
+    Download(MessageSearch search, String topic, Filter filter, DownloadFormat format, Runnable onEnd) {
         this.search = search;
         this.topic = topic;
         this.budget = search.newBudget(MAX_BYTES, MAX_MS);
         this.batches = new BatchSearch(filter, Message.MAX_WHOLE_FIELD_BYTES, budget);
+        this.decoder = filter.decoder();
+        this.format = format;
         this.onEnd = onEnd;
     }
 
     /** Begins at these offsets, by partition. Call once. */
     Download start(Map<Integer, Long> from, PartitionOffsets offsets) {
         makePart(() -> {
+            write(format.header());
             List<TopicPartition> partitions = from.keySet().stream()
                     .map(partition -> new TopicPartition(topic, partition))
                     .toList();
@@ -127,20 +131,20 @@ final class Download implements Body {
             if (positions.get(partition) >= ends.get(partition)) {
                 positions.remove(partition);
             } else if (budget.isSpent()) {
-                Map<String, Object> line = new LinkedHashMap<>();
-                line.put(
-                        "problem",
+                write(format.problem(
                         "The download was cut, because it may take only " + Format.bytes(MAX_BYTES) + " and "
-                                + Format.duration(MAX_MS) + ".");
-                line.put("nextOffsets", positions);
-                write(line);
+                                + Format.duration(MAX_MS) + ".",
+                        positions));
                 positions.clear();
             } else {
                 read(partition);
             }
         }
         if (positions.isEmpty() && !tally.skipped().isEmpty()) {
-            write(Map.of("note", "The filter skipped " + String.join(", ", tally.skipped()) + "."));
+            write(format.note("The filter skipped " + String.join(", ", tally.skipped()) + "."));
+        }
+        if (positions.isEmpty()) {
+            decoder.problems().forEach(problem -> write(format.problem(problem, Map.of())));
         }
     }
 
@@ -165,54 +169,20 @@ final class Download implements Body {
     /** @param error null if the leader does not answer */
     private void giveUp(int partition, Errors error) {
         Long next = positions.remove(partition);
-        Map<String, Object> line = new LinkedHashMap<>();
-        line.put(
-                "problem",
-                "Partition " + partition + ": " + (error == null ? "Its leader does not answer." : error.message()));
-        line.put("nextOffsets", next == null ? Map.of() : Map.of(partition, next));
-        write(line);
+        write(format.problem(
+                "Partition " + partition + ": " + (error == null ? "Its leader does not answer." : error.message()),
+                next == null ? Map.of() : Map.of(partition, next)));
     }
 
     private boolean add(Message message) {
-        Map<String, Object> line = new LinkedHashMap<>();
-        line.put("partition", message.partition());
-        line.put("offset", message.offset());
-        line.put("timestamp", message.timestamp());
-        if (message.value() != null) {
-            put(line, "key", message.key());
-            put(line, "value", message.value());
-            line.put(
-                    "headers",
-                    message.headers().stream()
-                            .map(header ->
-                                    put(new LinkedHashMap<>(Map.of("name", header.name())), "value", header.value()))
-                            .toList());
-            if (!message.isWhole()) {
-                line.put("cut", true);
-            }
-        }
-        if (!message.note().isEmpty()) {
-            line.put("note", message.note());
-        }
-        write(line);
+        write(format.message(message));
         positions.put(message.partition(), message.offset() + 1);
         return part.size() < PART_BYTES;
     }
 
-    private static Map<String, Object> put(Map<String, Object> object, String name, Field field) {
-        String text = field.size() < 0 ? null : FieldText.decode(field.bytes(), field.isCut());
-        if (text == null && field.size() >= 0) {
-            object.put(name + "Base64", field.bytes());
-        } else {
-            object.put(name, text);
-        }
-        return object;
-    }
-
-    private void write(Map<String, Object> line) {
-        byte[] bytes = Json.bytes(line);
+    private void write(String line) {
+        byte[] bytes = line.getBytes(UTF_8);
         part.writeBytes(bytes);
-        part.write('\n');
         budget.onFetched(bytes.length);
     }
 }

@@ -1,15 +1,8 @@
 package io.barnabas.console.messages;
 
-import io.barnabas.console.integration.SchemaDecoder;
-import io.barnabas.console.integration.SchemaDecoder.Decoded;
 import io.barnabas.console.messages.Message.Field;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.JsonText;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -22,34 +15,32 @@ import java.util.Locale;
  * @param isMissing whether there is no key or value, which is not the same as an empty one
  */
 public record FieldText(String line, String text, String note, boolean isMissing) {
-    private static final int LINE_LENGTH = 160;
-    private static final int PROBLEM_LENGTH = 300;
+    static final int LINE_LENGTH = 160;
     private static final int DUMP_LINE = 16;
 
-    /**
-     * @param field its first bytes can be all there is of it
-     * @param schemaHeader the record header that names its schema; empty if there is none
-     * @param schemas decodes it if it has a schema
-     */
-    static FieldText of(Field field, byte[] schemaHeader, SchemaDecoder schemas) {
-        if (field.size() < 0) {
+    /** Shows a field without a schema as text or in hex. */
+    static FieldText of(Field field) {
+        return of(new DecodedField(field, field.text(), false, ""));
+    }
+
+    static FieldText of(DecodedField decoded) {
+        Field field = decoded.stored();
+        if (decoded.isMissing()) {
             return new FieldText("null", "", "", true);
-        }
-        boolean isCut = field.isCut();
-        Decoded decoded = isCut ? null : schemas.decode(schemaHeader, field.bytes());
-        if (decoded != null) {
-            return ofSchema(decoded, field);
-        } else if (field.size() == 0) {
+        } else if (field.size() == 0 && decoded.note().isEmpty()) {
             return new FieldText("", "", "empty", false);
         }
-        String text = decode(field.bytes(), isCut);
-        return text == null ? binary(field) : text(text, isCut, field);
+        // Text in the wrong format is still easier to read than its hex dump.
+        String text = decoded.text() == null ? field.text() : decoded.text();
+        FieldText shown = text == null ? binary(field) : text(text, field.isCut(), field);
+        return decoded.note().isEmpty() || field.isCut()
+                ? shown
+                : new FieldText(shown.line(), shown.text(), decoded.note(), false);
     }
 
     /** The beginning of the bytes on one line, as text or in hex. */
     public static String line(byte[] bytes) {
-        Field field = new Field(Arrays.copyOf(bytes, Math.min(bytes.length, 4 * LINE_LENGTH)), bytes.length);
-        return of(field, new byte[0], SchemaDecoder.NONE).line();
+        return of(Field.of(bytes).cut(4 * LINE_LENGTH)).line();
     }
 
     /** Everything that the page has of it. */
@@ -59,17 +50,7 @@ public record FieldText(String line, String text, String note, boolean isMissing
 
     /** Whether it begins like an object or an array. */
     public static boolean isJson(String text) {
-        String stripped = text.stripLeading();
-        return stripped.startsWith("{") || stripped.startsWith("[");
-    }
-
-    private static FieldText ofSchema(Decoded decoded, Field field) {
-        String schema = "schema " + decoded.schemaId();
-        FieldText shown = decoded.json() == null ? binary(field) : text(decoded.json(), false, field);
-        String note = decoded.json() == null
-                ? schema + ": " + Format.cut(String.valueOf(decoded.problem()), PROBLEM_LENGTH)
-                : schema;
-        return new FieldText(shown.line(), shown.text(), note, false);
+        return JsonFields.beginsLikeObjectOrArray(text);
     }
 
     private static FieldText text(String text, boolean isCut, Field field) {
@@ -87,24 +68,6 @@ public record FieldText(String line, String text, String note, boolean isMissing
         String size = Format.bytes(field.size());
         int kept = field.bytes().length;
         return kept < field.size() ? "the first " + Format.bytes(kept) + " of " + size : size;
-    }
-
-    /** Returns null if it is not text. */
-    static String decode(byte[] bytes, boolean isCut) {
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        // The last character of a cut text may be incomplete.
-        if (decoder.decode(ByteBuffer.wrap(bytes), text, !isCut).isError()) {
-            return null;
-        }
-        text.flip();
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (Character.isISOControl(c) && c != '\n' && c != '\r' && c != '\t') {
-                return null;
-            }
-        }
-        return text.toString();
     }
 
     private static FieldText binary(Field field) {

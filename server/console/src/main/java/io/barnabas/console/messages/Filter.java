@@ -6,18 +6,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.common.FieldFilter;
 import io.barnabas.common.FieldFilter.Outcome;
 import io.barnabas.common.record.BatchReader;
-import io.barnabas.console.integration.SchemaDecoder;
 import java.util.Arrays;
+import java.util.Objects;
 
 /** Selects records by their content. Not thread-safe. */
 public final class Filter {
     /** The longest search text. The time to search a field can grow with the product of both sizes. */
     private static final int MAX_TEXT_BYTES = 500;
 
+    /** The stored bytes of the key; null for any. */
     private final byte[] key;
+    /** The key as JSON, in a format that can store one key in several ways; null for any. */
+    private final String keyJson;
+
     private final String text;
     private final FieldFilter fields;
-    private final SchemaDecoder schemas;
+    private final MessageDecoder decoder;
 
     /**
      * @param key the exact key; empty for any
@@ -25,14 +29,19 @@ public final class Filter {
      * @throws IllegalArgumentException with a sentence for the user if the text is too long
      */
     public Filter(String key, String text) {
-        this(key, text, null, SchemaDecoder.NONE);
+        this(key, text, null, MessageDecoder.plain());
     }
 
     /** @param fields an expression that must also be true; null if there is none */
-    Filter(String key, String text, FieldFilter fields, SchemaDecoder schemas) {
+    Filter(String key, String text, FieldFilter fields, MessageDecoder decoder) {
         this.fields = fields;
-        this.schemas = schemas;
-        this.key = key.getBytes(UTF_8);
+        this.decoder = decoder;
+        FieldFormat format = decoder.keyFormat();
+        boolean isJson = format == FieldFormat.JSON || format == FieldFormat.REGISTRY;
+        this.key = key.isEmpty() || isJson ? null : format.encode(key);
+        this.keyJson = key.isEmpty() || !isJson
+                ? null
+                : Objects.requireNonNullElse(JsonFields.compact(key), JsonFields.quote(key));
         this.text = asLatin1(text.getBytes(UTF_8));
         if (this.text.length() > MAX_TEXT_BYTES) {
             throw new IllegalArgumentException("The text to find may have at most " + MAX_TEXT_BYTES + " bytes.");
@@ -46,18 +55,29 @@ public final class Filter {
 
     /** Whether it selects everything. */
     public boolean isEmpty() {
-        return key.length == 0 && text.isEmpty() && fields == null;
+        return key == null && keyJson == null && text.isEmpty() && fields == null;
+    }
+
+    MessageDecoder decoder() {
+        return decoder;
     }
 
     Outcome test(int partition, BatchReader record) {
         if (!hasBytes(record)) {
             return Outcome.NO_MATCH;
         }
-        return fields == null ? Outcome.MATCH : fields.test(new RecordFields(partition, record, schemas));
+        RecordFields decoded = new RecordFields(partition, record, decoder);
+        if (keyJson != null) {
+            DecodedField found = decoded.decodeKey(false);
+            if (!keyJson.equals(found.json())) {
+                return found.isKnown() ? Outcome.NO_MATCH : Outcome.UNDECODABLE;
+            }
+        }
+        return fields == null ? Outcome.MATCH : fields.test(decoded);
     }
 
     private boolean hasBytes(BatchReader record) {
-        if (key.length > 0 && (record.keySize() != key.length || !Arrays.equals(record.key(), key))) {
+        if (key != null && (record.keySize() != key.length || !Arrays.equals(record.key(), key))) {
             return false;
         }
         return text.isEmpty() || contains(record.value()) || contains(record.key()) || headersContain(record);

@@ -1,5 +1,10 @@
 package io.barnabas.console.messages;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -30,11 +35,49 @@ public record Message(
      * @param size the size of the whole field in bytes; -1 if there is no key or value
      */
     public record Field(byte[] bytes, int size) {
+        /** @param bytes all of them; null if there is no key or value */
+        static Field of(byte[] bytes) {
+            return bytes == null ? new Field(new byte[0], -1) : new Field(bytes, bytes.length);
+        }
+
         boolean isCut() {
             return bytes.length < size;
+        }
+
+        Field cut(int maxBytes) {
+            return bytes.length > maxBytes ? new Field(Arrays.copyOf(bytes, maxBytes), size) : this;
+        }
+
+        /** Returns null if it is not text. */
+        String text() {
+            CharBuffer text = CharBuffer.allocate(bytes.length);
+            CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+            // The last character of a cut text may be incomplete.
+            if (decoder.decode(ByteBuffer.wrap(bytes), text, !isCut()).isError()) {
+                return null;
+            }
+            text.flip();
+            for (int i = 0; i < text.length(); i++) {
+                char c = text.charAt(i);
+                if (Character.isISOControl(c) && c != '\n' && c != '\r' && c != '\t') {
+                    return null;
+                }
+            }
+            return text.toString();
         }
     }
 
     /** A header with its name. */
     public record MessageHeader(String name, Field value) {}
+
+    /** The value of the last header with this name; empty if there is none. */
+    byte[] lastHeader(String name) {
+        byte[] last = {};
+        for (MessageHeader header : headers) {
+            if (header.name().equals(name)) {
+                last = header.value().bytes();
+            }
+        }
+        return last;
+    }
 }

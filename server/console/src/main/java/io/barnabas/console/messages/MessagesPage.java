@@ -5,8 +5,6 @@ import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
 import io.barnabas.console.integration.SchemaDecoder;
-import io.barnabas.console.integration.SchemaLibraries;
-import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
@@ -17,7 +15,6 @@ import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.PartitionOffsets;
-import io.barnabas.storage.validation.SchemaId;
 import java.text.ParseException;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
@@ -31,6 +28,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,15 +53,23 @@ public final class MessagesPage implements Page {
     /** Follow the topic. The value is the number of steps so far. */
     private static final String TAIL = "tail";
 
+    /** The value is one of the three below. */
     private static final String DOWNLOAD = "download";
+
+    private static final String EXACT = "true";
+    private static final String JSON_LINES = "jsonl";
+    private static final String CSV = "csv";
 
     /** A note for users, who see decoded messages and would expect to find everything that they see. */
     private static final String STORED_BYTES =
             "The search compares stored bytes with the key and the text. In Avro and Protobuf, use a filter to find"
-                    + " numbers, or a key with a schema.";
+                    + " numbers. To find a key with a schema, choose its format.";
 
     private static final int MESSAGES = 50;
     private static final int FIELD_BYTES = 8 << 10;
+    /** Only a whole key or value has fields, so a list with columns reads more than it shows. */
+    private static final int COLUMN_FIELD_BYTES = 64 << 10;
+
     private static final int SINGLE_FIELD_BYTES = 256 << 10;
     /** The most partitions in one step. The positions of more would not fit into a URL. */
     private static final int MAX_PARTITIONS = 200;
@@ -94,6 +100,8 @@ public final class MessagesPage implements Page {
      * @param address the address of the page with this message alone
      * @param key null for a note
      * @param value null for a note
+     * @param cells the text of each chosen column; null where the message is too large or cannot be decoded
+     * @param fields the paths of fields that can become columns
      */
     public record MessageRow(
             String address,
@@ -103,6 +111,8 @@ public final class MessagesPage implements Page {
             FieldText key,
             FieldText value,
             List<HeaderRow> headers,
+            List<String> cells,
+            List<String> fields,
             String note) {}
 
     /**
@@ -123,6 +133,14 @@ public final class MessagesPage implements Page {
             Progress progress,
             Link next,
             Live live) {
+        /** The chosen columns, and other fields of these messages. */
+        public List<String> fields() {
+            return Stream.concat(form.columns().stream(), rows.stream().flatMap(row -> row.fields().stream()))
+                    .distinct()
+                    .limit(Columns.MAX_OFFERED)
+                    .toList();
+        }
+
         /** Whether the browser asks for more rows. */
         public boolean hasMoreSteps() {
             return live != null || (progress != null && progress.step() != null);
@@ -176,12 +194,9 @@ public final class MessagesPage implements Page {
         SearchForm form = SearchForm.of(request, topic.indexLimit() - 1);
         Messages page;
         try {
-            Filter filter = new Filter(
-                    form.key(),
-                    form.text(),
-                    form.filter().isEmpty() ? null : SchemaLibraries.filter(form.filter()),
-                    schemas);
-            if (request.isTrue(DOWNLOAD)) {
+            Filter filter = form.toFilter(schemas);
+            Columns.check(form.columns());
+            if (List.of(EXACT, JSON_LINES, CSV).contains(request.parameter(DOWNLOAD))) {
                 return download(request, form, filter, user);
             } else if (!request.parameter(TAIL).isEmpty()) {
                 page = follow(request, form.from(""), filter, user);
@@ -204,9 +219,9 @@ public final class MessagesPage implements Page {
                 !isForward(request, form),
                 all,
                 isSingle ? 1 : MESSAGES,
-                isSingle ? SINGLE_FIELD_BYTES : FIELD_BYTES));
+                isSingle ? SINGLE_FIELD_BYTES : fieldBytes(form)));
         List<String> problems = withPartitionLimit(form, result.problems());
-        List<MessageRow> rows = rows(form, result.messages(), isSingle, problems);
+        List<MessageRow> rows = rows(form, all, result.messages(), isSingle, problems);
         Link next = next(request, form, "Show", result.next());
         return new Messages(form, isSingle ? "Message" : title(form), problems, -1, rows, isSingle, null, next, null);
     }
@@ -224,7 +239,7 @@ public final class MessagesPage implements Page {
         MessageSearch.Result result;
         try {
             result = search.search(new MessageSearch.Query(
-                    form.topic(), from, !isForward(request, form), filter, MESSAGES, FIELD_BYTES));
+                    form.topic(), from, !isForward(request, form), filter, MESSAGES, fieldBytes(form)));
         } finally {
             searches.release();
         }
@@ -234,7 +249,7 @@ public final class MessagesPage implements Page {
                 && result.messages().isEmpty()) {
             problems.add("The search does not advance. Simplify the filter, or choose one partition.");
         }
-        List<MessageRow> rows = rows(form, result.messages(), false, problems);
+        List<MessageRow> rows = rows(form, filter, result.messages(), false, problems);
         Link next = next(request, form, "Search", result.next());
         long nextFirst = count(request, FIRST) + MAX_PARTITIONS;
         boolean hasMorePartitions = form.partition().isEmpty() && nextFirst <= form.lastPartition();
@@ -243,7 +258,9 @@ public final class MessagesPage implements Page {
         }
         // The next step would replace the problems before the user has seen them.
         boolean hasMoreSteps = next != null && problems.isEmpty() && count(request, FOUND) + rows.size() < MESSAGES;
-        String note = schemas.hasRegistry() && !(form.key() + form.text()).isEmpty() ? STORED_BYTES : "";
+        boolean comparesBytes = !form.text().isEmpty()
+                || (!form.key().isEmpty() && form.keyFormat().isEmpty());
+        String note = schemas.hasRegistry() && comparesBytes ? STORED_BYTES : "";
         long left = hasMorePartitions ? -1 : result.left();
         Progress progress =
                 progress(request, result.tally(), left, rows.size(), note, hasMoreSteps ? next.address() : null);
@@ -283,11 +300,17 @@ public final class MessagesPage implements Page {
         return problems;
     }
 
-    private List<MessageRow> rows(SearchForm form, List<Message> messages, boolean isSingle, List<String> problems) {
-        PageFields fields = new PageFields(schemas, search.newBudget());
-        List<MessageRow> rows = messages.stream()
-                .map(message -> row(form.topic(), message, fields))
-                .toList();
+    private static int fieldBytes(SearchForm form) {
+        return form.columns().isEmpty() ? FIELD_BYTES : COLUMN_FIELD_BYTES;
+    }
+
+    private List<MessageRow> rows(
+            SearchForm form, Filter filter, List<Message> messages, boolean isSingle, List<String> problems) {
+        PageFields fields =
+                new PageFields(filter.decoder(), isSingle ? SINGLE_FIELD_BYTES : FIELD_BYTES, search.newBudget());
+        List<MessageRow> rows =
+                messages.stream().map(message -> row(form, message, fields)).toList();
+        problems.addAll(filter.decoder().problems());
         if (fields.isCut()) {
             problems.add("The page was cut, because its messages are too long or take too long to decode."
                     + (isSingle ? "" : " Open a message to see more of it."));
@@ -307,9 +330,9 @@ public final class MessagesPage implements Page {
                 steps == 0,
                 filter,
                 MESSAGES,
-                FIELD_BYTES));
+                fieldBytes(form)));
         List<String> problems = withPartitionLimit(form, step.problems());
-        List<MessageRow> rows = rows(form, step.messages(), false, problems);
+        List<MessageRow> rows = rows(form, filter, step.messages(), false, problems);
         String next = steps == Tail.MAX_STEPS
                 ? null
                 : form.address(AFTER, Positions.text(step.next()), TAIL, Long.toString(steps + 1));
@@ -320,6 +343,12 @@ public final class MessagesPage implements Page {
 
     private Response download(Request request, SearchForm form, Filter filter, User user) {
         Map<Integer, Long> from = start(request, form, Integer.MAX_VALUE, 0);
+        DownloadFormat format =
+                switch (request.parameter(DOWNLOAD)) {
+                    case CSV -> new Csv(filter.decoder(), form.columns());
+                    case JSON_LINES -> new JsonLines(filter.decoder());
+                    default -> new JsonLines(null);
+                };
         if (!downloads.tryAcquire()) {
             return Response.text(
                     503, "Too many downloads are running. Try again in a minute.", Map.of("Retry-After", "60"));
@@ -327,14 +356,14 @@ public final class MessagesPage implements Page {
         LOG.info("{} at {} downloads topic {} in the console", user.principal(), user.clientAddress(), form.topic());
         return new Response(
                 200,
-                "application/x-ndjson",
+                format.contentType(),
                 // Without the second header, nginx holds the lines back.
                 Map.of(
                         "Content-Disposition",
-                        "attachment; filename=\"" + form.topic() + ".jsonl\"",
+                        "attachment; filename=\"" + form.topic() + format.fileEnding() + "\"",
                         "X-Accel-Buffering",
                         "no"),
-                new Download(search, form.topic(), filter, downloads::release).start(from, offsets));
+                new Download(search, form.topic(), filter, format, downloads::release).start(from, offsets));
     }
 
     private static String title(SearchForm form) {
@@ -422,19 +451,29 @@ public final class MessagesPage implements Page {
         }
     }
 
-    private static MessageRow row(String topic, Message message, PageFields fields) {
+    private static MessageRow row(SearchForm form, Message message, PageFields fields) {
         String partition = Integer.toString(message.partition());
         String offset = Long.toString(message.offset());
+        boolean isNote = message.value() == null;
+        DecodedField key = isNote ? null : fields.decoder().key(message);
+        DecodedField value = isNote ? null : fields.decoder().value(message);
+        Columns columns = isNote ? null : new Columns(key, value, message.headers());
+        List<String> cells = isNote ? List.of() : columns.cells(form.columns());
         return new MessageRow(
-                Address.of(PATH, TOPIC, topic, PARTITION, partition, SearchForm.OFFSET, offset, SINGLE, "true"),
+                form.withoutSearch().address(PARTITION, partition, SearchForm.OFFSET, offset, SINGLE, "true"),
                 message.partition(),
                 offset,
                 message.timestamp() < 0 ? "" : Format.time(message.timestamp()),
-                message.key() == null ? null : fields.text(message.key(), message.headers(), SchemaId.KEY_HEADER),
-                message.value() == null ? null : fields.text(message.value(), message.headers(), SchemaId.VALUE_HEADER),
+                isNote ? null : fields.text(key),
+                isNote ? null : fields.text(value),
                 message.headers().stream()
-                        .map(header -> new HeaderRow(header.name(), fields.text(header)))
+                        .map(header -> new HeaderRow(
+                                header.name(), fields.text(fields.decoder().header(header))))
                         .toList(),
+                cells.stream()
+                        .map(cell -> cell == null ? null : Format.cut(cell, FieldText.LINE_LENGTH))
+                        .toList(),
+                isNote ? List.of() : columns.offered(),
                 message.note());
     }
 }

@@ -1,10 +1,7 @@
 package io.barnabas.console.messages;
 
-import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.messages.Message.Field;
-import io.barnabas.console.messages.Message.MessageHeader;
-import io.barnabas.storage.validation.SchemaId;
-import java.util.List;
+import io.barnabas.console.page.Format;
 
 /**
  * Converts the keys, values and headers of one page. Each of them is limited, but a page can have thousands. So they share a
@@ -14,40 +11,31 @@ final class PageFields {
     /** Enough for the hex dumps of a page's values. */
     static final int MAX_CHARS = 2 << 20;
 
-    private static final byte[] NO_HEADER = {};
-
-    private final SchemaDecoder schemas;
+    private final MessageDecoder decoder;
+    private final int maxFieldBytes;
     private final Budget budget;
     private int charsLeft = MAX_CHARS;
     private boolean isCut;
 
-    PageFields(SchemaDecoder schemas, Budget budget) {
-        this.schemas = schemas;
+    /** @param maxFieldBytes how much of a field is shown. Columns can have read more of it */
+    PageFields(MessageDecoder decoder, int maxFieldBytes, Budget budget) {
+        this.decoder = decoder;
+        this.maxFieldBytes = maxFieldBytes;
         this.budget = budget;
     }
 
-    /** A key or value. The last header with the given name can name its schema. */
-    FieldText text(Field field, List<MessageHeader> headers, String schemaHeader) {
-        byte[] last = NO_HEADER;
-        for (MessageHeader header : headers) {
-            if (header.name().equals(schemaHeader)) {
-                last = header.value().bytes();
-            }
-        }
-        return text(field, last, schemas);
-    }
-
-    /** The value of a header. One that names a schema has no data to decode. */
-    FieldText text(MessageHeader header) {
-        boolean namesSchema =
-                header.name().equals(SchemaId.KEY_HEADER) || header.name().equals(SchemaId.VALUE_HEADER);
-        return text(header.value(), NO_HEADER, namesSchema ? SchemaDecoder.NONE : schemas);
-    }
-
-    /** Beyond the limits, a field has only the beginning of its bytes, as text or in hex. */
-    private FieldText text(Field field, byte[] schemaHeader, SchemaDecoder decoder) {
+    /** Beyond the limits, it decodes only text and JSON. */
+    MessageDecoder decoder() {
         isCut |= budget.isSpent();
-        FieldText text = FieldText.of(field, schemaHeader, isCut ? SchemaDecoder.NONE : decoder);
+        return isCut ? MessageDecoder.plain() : decoder;
+    }
+
+    /** Beyond the limits, a field has only its first line. */
+    FieldText text(DecodedField field) {
+        Field shown = field.stored().cut(maxFieldBytes);
+        String start = field.text() == null ? null : Format.cut(field.text(), maxFieldBytes);
+        FieldText text = FieldText.of(
+                field.stored().bytes().length > maxFieldBytes ? new DecodedField(shown, start, false, "") : field);
         isCut |= text.text().length() > charsLeft;
         if (isCut && !text.text().isEmpty()) {
             return new FieldText(text.line(), "", "cut", false);

@@ -5,39 +5,40 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.common.FieldFilter;
 import io.barnabas.common.FieldFilter.Content;
 import io.barnabas.common.record.BatchReader;
-import io.barnabas.console.integration.SchemaDecoder;
-import io.barnabas.console.integration.SchemaDecoder.Decoded;
+import io.barnabas.console.messages.Message.Field;
 import io.barnabas.storage.validation.SchemaId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Decodes the current record of a reader for a filter. */
-record RecordFields(int partition, BatchReader reader, SchemaDecoder schemas) implements FieldFilter.Fields {
+record RecordFields(int partition, BatchReader reader, MessageDecoder decoder) implements FieldFilter.Fields {
     private static final int MAX_HEADERS = 10_000;
 
     @Override
     public Content key() {
-        return reader.keySize() > Message.MAX_WHOLE_FIELD_BYTES ? null : content(reader.key(), SchemaId.KEY_HEADER);
+        return content(decodeKey(true));
     }
 
     @Override
     public Content value() {
         return reader.valueSize() > Message.MAX_WHOLE_FIELD_BYTES
                 ? null
-                : content(reader.value(), SchemaId.VALUE_HEADER);
+                : content(decoder.value(
+                        () -> Field.of(reader.key()),
+                        Field.of(reader.value()),
+                        lastHeader(SchemaId.VALUE_HEADER),
+                        true));
     }
 
-    private Content content(byte[] bytes, String schemaHeader) {
-        if (bytes == null) {
-            return new Content(null, false);
-        }
-        Decoded decoded = schemas.decodeForFilter(lastHeader(schemaHeader), bytes);
-        if (decoded != null) {
-            return decoded.json() == null ? null : new Content(decoded.json(), true);
-        }
-        String text = FieldText.decode(bytes, false);
-        // Only objects and arrays are parsed, so that key == "42" finds the key 42.
-        return text == null ? null : new Content(text, FieldText.isJson(text));
+    DecodedField decodeKey(boolean isForFilter) {
+        return decoder.key(
+                Field.of(reader.key()).cut(Message.MAX_WHOLE_FIELD_BYTES),
+                lastHeader(SchemaId.KEY_HEADER),
+                isForFilter);
+    }
+
+    private static Content content(DecodedField field) {
+        return field.isKnown() ? new Content(field.text(), field.isJson()) : null;
     }
 
     private byte[] lastHeader(String name) {

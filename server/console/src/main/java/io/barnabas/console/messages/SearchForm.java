@@ -1,7 +1,13 @@
 package io.barnabas.console.messages;
 
+import io.barnabas.console.integration.SchemaDecoder;
+import io.barnabas.console.integration.SchemaLibraries;
 import io.barnabas.console.page.Address;
 import io.barnabas.http.Request;
+import java.text.ParseException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -9,6 +15,8 @@ import java.util.stream.Stream;
  *
  * @param lastPartition the highest number that the topic has
  * @param filter an expression in CEL
+ * @param keyFormat the parameter of a {@link FieldFormat}, as is the next one
+ * @param columns the paths of the fields that have columns of their own
  */
 public record SearchForm(
         String topic,
@@ -18,7 +26,13 @@ public record SearchForm(
         String time,
         String key,
         String text,
-        String filter) {
+        String filter,
+        String keyFormat,
+        String valueFormat,
+        List<String> columns) {
+    public static final String KEY_FORMAT = "keyFormat";
+    public static final String VALUE_FORMAT = "valueFormat";
+
     static final String PATH = "/messages";
     static final String TOPIC = "topic";
     static final String PARTITION = "partition";
@@ -28,8 +42,9 @@ public record SearchForm(
     private static final String KEY = "key";
     private static final String TEXT = "text";
     private static final String FILTER = "filter";
+    private static final String COLUMNS = "columns";
 
-    static SearchForm of(Request request, int lastPartition) {
+    public static SearchForm of(Request request, int lastPartition) {
         return new SearchForm(
                 request.parameter(TOPIC),
                 request.parameter(PARTITION),
@@ -38,12 +53,39 @@ public record SearchForm(
                 request.parameter(TIME),
                 request.parameter(KEY),
                 request.parameter(TEXT),
-                request.parameter(FILTER).strip());
+                request.parameter(FILTER).strip(),
+                request.parameter(KEY_FORMAT),
+                request.parameter(VALUE_FORMAT),
+                // Each checkbox sends a parameter of its own.
+                request.parameters().getOrDefault(COLUMNS, List.of()).stream()
+                        .flatMap(list -> Stream.of(list.split(",")))
+                        .map(String::strip)
+                        .filter(column -> !column.isEmpty())
+                        .distinct()
+                        .toList());
+    }
+
+    /**
+     * Creates the filter of this search, which decodes messages in the chosen formats.
+     *
+     * @throws ParseException if the expression is wrong
+     * @throws IllegalArgumentException with a sentence for the user if another field is wrong
+     */
+    public Filter toFilter(SchemaDecoder schemas) throws ParseException {
+        MessageDecoder decoder =
+                new MessageDecoder(topic, FieldFormat.of(keyFormat), FieldFormat.of(valueFormat), schemas);
+        return new Filter(key, text, filter.isEmpty() ? null : SchemaLibraries.filter(filter), decoder);
+    }
+
+    /** The same formats and columns for all messages of the topic. */
+    public SearchForm withoutSearch() {
+        return new SearchForm(topic, "", lastPartition, "", "", "", "", "", keyFormat, valueFormat, columns);
     }
 
     /** The same search from another offset on, or back from the latest message if that is empty. */
     public SearchForm from(String start) {
-        return new SearchForm(topic, partition, lastPartition, start, "", key, text, filter);
+        return new SearchForm(
+                topic, partition, lastPartition, start, "", key, text, filter, keyFormat, valueFormat, columns);
     }
 
     /** Whether it names an offset or a time to begin at. */
@@ -51,10 +93,27 @@ public record SearchForm(
         return !(offset + time).isEmpty();
     }
 
+    /** All parameters that are not empty. */
+    public Map<String, String> parameters() {
+        Map<String, String> all = new LinkedHashMap<>();
+        all.put(TOPIC, topic);
+        all.put(FILTER, filter);
+        all.put(PARTITION, partition);
+        all.put(OFFSET, offset);
+        all.put(TIME, time);
+        all.put(KEY, key);
+        all.put(TEXT, text);
+        all.put(KEY_FORMAT, keyFormat);
+        all.put(VALUE_FORMAT, valueFormat);
+        all.put(COLUMNS, String.join(",", columns));
+        all.values().removeIf(String::isEmpty);
+        return all;
+    }
+
     /** @param more the names of further parameters, each followed by its value */
     public String address(String... more) {
-        Stream<String> own = Stream.of(
-                TOPIC, topic, FILTER, filter, PARTITION, partition, OFFSET, offset, TIME, time, KEY, key, TEXT, text);
+        Stream<String> own =
+                parameters().entrySet().stream().flatMap(each -> Stream.of(each.getKey(), each.getValue()));
         return Address.of(PATH, Stream.concat(own, Stream.of(more)).toArray(String[]::new));
     }
 }

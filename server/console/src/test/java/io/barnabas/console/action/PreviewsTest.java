@@ -65,6 +65,7 @@ class PreviewsTest {
 
     private Supplier<SchemaEncoder> encoders = FakeEncoder::new;
     private long nextOffset;
+    private int encryptedId = -1;
 
     private final class FakeEncoder implements SchemaEncoder {
         @Override
@@ -78,6 +79,14 @@ class PreviewsTest {
                             "read as " + json,
                             new byte[] {0, 0, 0, 0, id.byteValue()},
                             json.getBytes(UTF_8));
+        }
+
+        @Override
+        public boolean checkUnencrypted(String topic, boolean isKey, List<byte[]> examples) {
+            if (examples.stream().anyMatch(example -> example[4] == encryptedId)) {
+                throw new IllegalStateException("It has an encryption rule");
+            }
+            return subjects.containsKey(topic + " " + isKey);
         }
 
         @Override
@@ -191,6 +200,50 @@ class PreviewsTest {
 
         assertShows("has a schema now", confirm(preview));
         assertEquals(List.of("31 32"), produced);
+    }
+
+    @Test
+    void shouldSendALongOnlyInItsFormat() {
+        append("orders", Duration.ZERO, "0000000000000001");
+        assertRefused("Choose their format", preview("produce", "value", "2"));
+        assertRefused("does not fit", preview("produce", "value", "2.5", "valueFormat", "int64"));
+        assertRefused("finds no schema", preview("produce", "key", "2", "keyFormat", "registry"));
+        encoders = null;
+
+        String preview = preview("produce", "key", "FF", "keyFormat", "hex", "value", "+2", "valueFormat", "int64");
+        confirm(preview);
+
+        assertShows("Value 8 B none, Long (64 bits) 2", preview);
+        assertEquals(List.of("ff 0000000000000002"), produced);
+    }
+
+    @Test
+    void shouldIgnoreASchemaOnlyAfterAWarning() {
+        append("orders", Duration.ZERO, "31", new Header(SchemaId.VALUE_HEADER, HEX.parseHex("0000000009")));
+        String early = preview("produce", "value", "1", "valueFormat", "text");
+        subjects.put("orders false", 2);
+        String late = preview("produce", "value", "2", "valueFormat", "text");
+
+        assertShows("has a schema now", confirm(early));
+        assertShows("the format Text ignores it", late);
+        confirm(late);
+        assertEquals(List.of("null 32"), produced);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"text", "json", "int64", "hex"})
+    void shouldBypassAnEncryptionRuleInNoFormat(String format) {
+        encryptedId = 9;
+        assertRefused("encryption rule", preview("produce", "value", "000000000931", "valueFormat", "hex"));
+        String early = preview("produce", "value", "12", "valueFormat", format);
+
+        append("orders", Duration.ZERO, "000000000931");
+
+        assertShows("encryption rule", confirm(early));
+        assertRefused("encryption rule", preview("produce", "value", "12", "valueFormat", format));
+        encoders = null;
+        assertRefused("no schema registry", preview("produce", "value", "12", "valueFormat", format));
+        assertEquals(List.of(), produced);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.messages.Message.Field;
 import io.barnabas.console.page.JsonText;
 import java.util.Arrays;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FieldTextTest {
     private static FieldText of(String text) {
         byte[] bytes = text.getBytes(UTF_8);
-        return FieldText.of(new Field(bytes, bytes.length), new byte[0], SchemaDecoder.NONE);
+        return FieldText.of(new Field(bytes, bytes.length));
     }
 
     @Test
@@ -87,7 +86,7 @@ class FieldTextTest {
     @Test
     void shouldShowBinaryDataInHex() {
         byte[] bytes = {0, 0, 0, 42, 'a', 'b', -1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 7};
-        FieldText text = FieldText.of(new Field(bytes, bytes.length), new byte[0], SchemaDecoder.NONE);
+        FieldText text = FieldText.of(new Field(bytes, bytes.length));
         assertEquals("00 00 00 2a 61 62 ff 00 00 00 00 00 00 00 00 00 ...", text.line());
         assertEquals("binary, 17 B", text.note());
         assertTrue(
@@ -97,11 +96,8 @@ class FieldTextTest {
 
     @Test
     void shouldSayWhatIsMissing() {
-        assertTrue(FieldText.of(new Field(new byte[0], -1), new byte[0], SchemaDecoder.NONE)
-                .isMissing());
+        assertTrue(FieldText.of(new Field(new byte[0], -1)).isMissing());
         byte[] begin = Arrays.copyOf("ää".getBytes(UTF_8), 3);
-        assertEquals(
-                new FieldText("ä", "", "the first 3 B of 2 kB", false),
-                FieldText.of(new Field(begin, 2_000), new byte[0], SchemaDecoder.NONE));
+        assertEquals(new FieldText("ä", "", "the first 3 B of 2 kB", false), FieldText.of(new Field(begin, 2_000)));
     }
 }

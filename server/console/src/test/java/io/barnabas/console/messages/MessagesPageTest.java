@@ -70,14 +70,15 @@ class MessagesPageTest {
     @Test
     void shouldEscapeEverythingThatComesFromProducersAndAddresses() {
         append(0, 1, SCRIPT, SCRIPT + "\n" + SCRIPT, new Header(SCRIPT, SCRIPT.getBytes(UTF_8)));
-        for (String parameter : List.of("key", "text", "time", "offset", "partition", "before", "after", "filter")) {
+        for (String parameter : List.of(
+                "key", "text", "time", "offset", "partition", "before", "after", "filter", "columns", "keyFormat")) {
             String html = html("topic", "orders", parameter, SCRIPT + "\"'");
             assertFalse(html.contains("<script>alert"), parameter);
             assertFalse(html.contains("\"'\""), parameter);
         }
         String html = html("topic", "orders");
         assertFalse(html.contains("<script>alert"));
-        assertEquals(8, html.split("&lt;script&gt;", -1).length - 1, html);
+        assertEquals(10, html.split("&lt;script", -1).length - 1, html);
     }
 
     @ParameterizedTest
@@ -223,11 +224,12 @@ class MessagesPageTest {
     @Test
     void shouldStopDecodingWhenItsTimeIsOver() {
         ManualTime time = new ManualTime();
-        PageFields fields = new PageFields(SchemaDecoder.NONE, new Budget(time));
+        PageFields fields = new PageFields(MessageDecoder.plain(), 100, new Budget(time));
         time.pass(1, TimeUnit.MINUTES);
         assertEquals(
                 "cut",
-                fields.text(new Message.Field(new byte[9], 9), List.of(), "").note());
+                fields.text(fields.decoder().key(Message.Field.of(new byte[9]), new byte[0], false))
+                        .note());
     }
 
     @Test

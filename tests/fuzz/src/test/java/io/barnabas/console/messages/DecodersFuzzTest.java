@@ -118,7 +118,16 @@ class DecodersFuzzTest {
     }
 
     private static void show(byte[] value) {
-        FieldText.of(new Field(value, value.length), new byte[0], SchemaDecoder.NONE);
+        Field field = Field.of(value);
+        for (FieldFormat format : FieldFormat.values()) {
+            DecodedField decoded = format.decode(field, new byte[0], SchemaDecoder.NONE::decode);
+            FieldText.of(decoded);
+            Columns columns = new Columns(decoded, decoded, List.of());
+            columns.cells(columns.offered());
+        }
+        for (String topic : List.of("__consumer_offsets", "__transaction_state")) {
+            CoordinatorJson.decode(topic, field, field);
+        }
     }
 
     static List<byte[]> seeds() {

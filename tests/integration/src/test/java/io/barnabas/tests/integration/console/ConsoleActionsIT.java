@@ -300,7 +300,7 @@ class ConsoleActionsIT {
         for (String topic : SCHEMAS.keySet()) {
             admin.create(topic, List.of(List.of(1)));
             allow("alice", AclOperation.ALL, ResourceType.TOPIC, topic);
-            String form = "topic=" + topic + "&value=";
+            String form = "topic=" + topic + "&keyFormat=int64&key=9007199254740993&value=";
             String[] page = {""};
             Await.until(
                     "the preview shows the mismatch",
@@ -319,6 +319,9 @@ class ConsoleActionsIT {
             Await.until("a filter finds the message, which has a schema", LIMIT, () -> send("alice", search, null)
                     .body()
                     .matches("(?s).*\\(schema \\d\\).*"));
+            String csv = send("alice", search + "&keyFormat=int64&columns=value.id&download=csv", null)
+                    .body();
+            assertTrue(csv.contains(",9007199254740993,1,\"{\"\"id\"\":"), csv);
         }
     }
 

@@ -1,0 +1,126 @@
+package io.barnabas.console.messages;
+
+import io.barnabas.common.Json;
+import io.barnabas.console.page.Format;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes the decoded messages of a download as CSV (RFC 4180), in which a spreadsheet finds no formula. */
+record Csv(MessageDecoder decoder, List<String> columns) implements DownloadFormat {
+    /** Without it, Excel does not read UTF-8. */
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+    /** Columns can contain each other, so a row could be many times as large as its message. Excel's cells hold little more. */
+    private static final int MAX_COLUMN_CHARS = 32_000;
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d++(\\.\\d++)?([eE][-+]?\\d++)?");
+    /**
+     * The place before a formula's first sign, also in its full-width form. A spreadsheet that expects semicolons or tabs ignores our
+     * quotes, so a cell can also begin after those, and after a line break.
+     */
+    private static final Pattern FORMULA =
+            Pattern.compile("(?<![^;\\t\\r\\n])(?=[\"\\p{Z}\\p{C}&&[^\\t\\r\\n]]*+[-=+@\\uFF0D\\uFF1D\\uFF0B\\uFF20])");
+
+    @Override
+    public String contentType() {
+        return "text/csv; charset=utf-8";
+    }
+
+    @Override
+    public String fileEnding() {
+        return ".csv";
+    }
+
+    @Override
+    public String header() {
+        return BYTE_ORDER_MARK + row(titles());
+    }
+
+    private List<String> titles() {
+        List<String> titles = new ArrayList<>(List.of("partition", "offset", "timestamp", "note", "key"));
+        titles.addAll(columns);
+        titles.addAll(List.of("value", "headers"));
+        return titles;
+    }
+
+    @Override
+    public String message(Message message) {
+        List<String> notes = new ArrayList<>(message.note().isEmpty() ? List.of() : List.of(message.note()));
+        List<String> content = message.value() == null ? List.of() : content(message, notes);
+        List<String> cells = new ArrayList<>(List.of(
+                Integer.toString(message.partition()),
+                Long.toString(message.offset()),
+                message.timestamp() < 0
+                        ? ""
+                        : Instant.ofEpochMilli(message.timestamp()).toString(),
+                String.join(". ", notes)));
+        cells.addAll(content);
+        return row(cells);
+    }
+
+    private List<String> content(Message message, List<String> notes) {
+        DecodedField key = decoder.key(message);
+        DecodedField value = decoder.value(message);
+        boolean isCut = !message.isWhole();
+        List<String> cells = new ArrayList<>(List.of(text("key", key, notes)));
+        if (!columns.isEmpty()) {
+            for (String cell : new Columns(key, value, message.headers()).cells(columns)) {
+                isCut |= cell != null && cell.length() > MAX_COLUMN_CHARS;
+                cells.add(cell == null ? "" : Format.cut(cell, MAX_COLUMN_CHARS));
+            }
+        }
+        cells.add(text("value", value, notes));
+        cells.add(
+                message.headers().isEmpty()
+                        ? ""
+                        : JsonLines.headers(message).stream()
+                                .map(Json::text)
+                                .collect(Collectors.joining(",", "[", "]")));
+        if (value.isMissing()) {
+            notes.add("Tombstone");
+        }
+        if (isCut) {
+            notes.add("Cut");
+        }
+        return cells;
+    }
+
+    private static String text(String name, DecodedField field, List<String> notes) {
+        if (field.isMissing()) {
+            return "";
+        } else if (field.text() != null) {
+            return field.plain();
+        }
+        notes.add("The " + name + " is in Base64" + (field.note().isEmpty() ? "" : ": " + field.note()));
+        return Base64.getEncoder().encodeToString(field.stored().bytes());
+    }
+
+    @Override
+    public String note(String note) {
+        return row(List.of("", "", "", note));
+    }
+
+    @Override
+    public String problem(String problem, Map<Integer, Long> nextOffsets) {
+        return row(List.of(
+                "INCOMPLETE",
+                "",
+                "",
+                problem + (nextOffsets.isEmpty() ? "" : " The next offsets by partition: " + nextOffsets)));
+    }
+
+    private String row(List<String> cells) {
+        return cells.stream().map(Csv::cell).collect(Collectors.joining(","))
+                + ",".repeat(titles().size() - cells.size()) + "\r\n";
+    }
+
+    static String cell(String text) {
+        return text.isEmpty() || NUMBER.matcher(text).matches()
+                ? text
+                : '"' + FORMULA.matcher(text).replaceAll("'").replace("\"", "\"\"") + '"';
+    }
+}

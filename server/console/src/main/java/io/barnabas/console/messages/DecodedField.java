@@ -1,0 +1,36 @@
+package io.barnabas.console.messages;
+
+import io.barnabas.console.messages.Message.Field;
+
+/**
+ * A key or value after decoding. Pages, filters, columns and downloads all begin with it.
+ *
+ * @param text null if there is no key or value, or if it cannot be decoded
+ * @param isJson whether to parse the text. If that fails, it is a string
+ * @param note its schema, or why it cannot be decoded; can be empty
+ */
+record DecodedField(Field stored, String text, boolean isJson, String note) {
+    static DecodedField undecoded(Field stored, String why) {
+        return new DecodedField(stored, null, false, why);
+    }
+
+    boolean isMissing() {
+        return stored.size() < 0;
+    }
+
+    /** Whether it is decoded completely, or missing. */
+    boolean isKnown() {
+        return isMissing() || (text != null && !stored.isCut());
+    }
+
+    /** Returns valid JSON on one line, or null if there is no text. */
+    String json() {
+        String json = isJson ? JsonFields.compact(text) : null;
+        return json != null || text == null ? json : JsonFields.quote(text);
+    }
+
+    /** The same, but a string has no quotes. */
+    String plain() {
+        return isJson ? JsonFields.unquote(json()) : text;
+    }
+}

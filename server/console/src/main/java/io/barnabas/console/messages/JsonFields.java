@@ -1,0 +1,118 @@
+package io.barnabas.console.messages;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.barnabas.common.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.CharBuffer;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Finds the fields of JSON. Values stay the text that they are, so no number loses a digit. */
+final class JsonFields {
+    private static final int MAX_DEPTH = 100;
+    private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
+    private static final JsonFactory PARSERS = JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+            // Names come from messages, and must not be kept.
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build();
+
+    private JsonFields() {}
+
+    static boolean beginsLikeObjectOrArray(String text) {
+        String stripped = text.stripLeading();
+        return stripped.startsWith("{") || stripped.startsWith("[");
+    }
+
+    /** Removes the white space between tokens. Returns null if the text is not JSON. */
+    static String compact(String text) {
+        try (JsonParser parser = PARSERS.createParser(text)) {
+            if (parser.nextToken() == null || parser.skipChildren().nextToken() != null) {
+                return null;
+            }
+        } catch (IOException e) {
+            return null;
+        }
+        StringBuilder out = new StringBuilder(text.length());
+        boolean isInString = false;
+        boolean isEscaped = false;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            isInString ^= c == '"' && !isEscaped;
+            isEscaped = c == '\\' && !isEscaped;
+            if (isInString || c > ' ') {
+                out.append(c);
+            }
+        }
+        return out.toString();
+    }
+
+    /** Returns the content of a JSON string. Other compact JSON stays as it is. */
+    static String unquote(String json) {
+        return json.startsWith("\"") ? (String) Json.value(json.getBytes(UTF_8), "A field") : json;
+    }
+
+    static String quote(String text) {
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    }
+
+    /** The path of a member as a filter writes it. It has no comma, because commas separate columns. */
+    static String path(String parent, String name) {
+        return IDENTIFIER.matcher(name).matches()
+                ? parent + "." + name
+                : parent + "[" + quote(name).replace(",", "\\u002c") + "]";
+    }
+
+    /**
+     * Visits the values of valid JSON, the inner ones first.
+     *
+     * @param isWanted false for the path of a value to skip with all that it contains
+     * @param visitor takes the path and the JSON of a value
+     */
+    static void visit(String root, String json, Predicate<String> isWanted, BiConsumer<String, CharSequence> visitor) {
+        try (JsonParser parser = PARSERS.createParser(json.toCharArray())) {
+            parser.nextToken();
+            visit(parser, root, json, isWanted, visitor);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void visit(
+            JsonParser parser,
+            String path,
+            String json,
+            Predicate<String> isWanted,
+            BiConsumer<String, CharSequence> visitor)
+            throws IOException {
+        if (!isWanted.test(path)) {
+            parser.skipChildren();
+            return;
+        }
+        if (parser.currentToken().isScalarValue()) {
+            visitor.accept(path, parser.hasToken(JsonToken.VALUE_STRING) ? quote(parser.getText()) : parser.getText());
+            return;
+        }
+        int start = (int) parser.currentTokenLocation().getCharOffset();
+        boolean isArray = parser.hasToken(JsonToken.START_ARRAY);
+        for (int index = 0; !parser.nextValue().isStructEnd(); index++) {
+            visit(
+                    parser,
+                    isArray ? path + "[" + index + "]" : path(path, parser.currentName()),
+                    json,
+                    isWanted,
+                    visitor);
+        }
+        visitor.accept(path, CharBuffer.wrap(json, start, (int)
+                parser.currentLocation().getCharOffset()));
+    }
+}
