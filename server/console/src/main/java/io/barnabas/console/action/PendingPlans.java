@@ -4,7 +4,11 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.server.security.KafkaPrincipal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -14,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class PendingPlans {
     static final long MAX_AGE_MS = TimeUnit.MINUTES.toMillis(10);
-    /** The most plans that are kept, because each can take some MB. A new plan evicts the oldest one. */
+    /** The most plans that are kept, because each can take some MB. */
     static final int MAX_PLANS = 20;
 
     private final Time time;
@@ -32,7 +36,7 @@ final class PendingPlans {
     synchronized String add(ActionPlan plan, KafkaPrincipal principal) {
         removeOld();
         if (byToken.size() == MAX_PLANS) {
-            byToken.remove(byToken.keySet().iterator().next());
+            evictFor(principal);
         }
         String token = Uuid.randomUuid().toString();
         byToken.put(token, new Pending(plan, principal, time.milliseconds()));
@@ -48,6 +52,17 @@ final class PendingPlans {
         }
         byToken.remove(token);
         return pending.plan();
+    }
+
+    /** Removes the oldest plan of the user who has the most, so that a user with many previews loses only their own. */
+    @GuardedBy("this")
+    private void evictFor(KafkaPrincipal adding) {
+        // The adding user is first, and so loses in a tie.
+        Map<KafkaPrincipal, List<String>> tokens = new LinkedHashMap<>(Map.of(adding, new ArrayList<>()));
+        byToken.forEach((token, pending) -> tokens.computeIfAbsent(pending.principal(), user -> new ArrayList<>())
+                .add(token));
+        byToken.remove(Collections.max(tokens.values(), Comparator.comparingInt(List::size))
+                .get(0));
     }
 
     @GuardedBy("this")

@@ -56,6 +56,25 @@ class PendingPlansTest {
     }
 
     @Test
+    void shouldEvictThePlansOfTheUserWhoHasTheMost() {
+        // Given
+        ActionPlan plan = plan("first");
+        String ofAlice = plans.add(plan, ALICE);
+        String ofBob = plans.add(plan, BOB);
+
+        // When
+        for (int i = 0; i < 2 * PendingPlans.MAX_PLANS; i++) {
+            plans.add(plan("more"), BOB);
+        }
+        String later = plans.add(plan, ALICE);
+
+        // Then
+        assertSame(plan, plans.take(ofAlice, ALICE));
+        assertSame(plan, plans.take(later, ALICE));
+        assertNull(plans.take(ofBob, BOB));
+    }
+
+    @Test
     void shouldKeepAFewPlans() {
         // Given
         String first = plans.add(plan("first"), ALICE);
@@ -64,7 +83,7 @@ class PendingPlansTest {
 
         // When
         for (int i = 0; i < PendingPlans.MAX_PLANS - 1; i++) {
-            plans.add(plan("more"), BOB);
+            plans.add(plan("more"), new KafkaPrincipal("User", "user" + i));
         }
 
         // Then
