@@ -67,6 +67,8 @@ final class BatchSearch {
             try (BatchReader reader = new BatchReader(inNewestFormat(batch), buffers, MAX_RECORD_BYTES)) {
                 while (reader.next()) {
                     if (budget.isSpent()) {
+                        // The header of an old compressed batch has its last offset, not its first.
+                        next = reader.offset();
                         return false;
                     }
                     next = reader.offset() + 1;
