@@ -1,6 +1,7 @@
 package io.barnabas.common;
 
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Encodes keys and values with the schemas of their topic. It never registers a schema. The interface is in this module because
@@ -36,4 +37,9 @@ public interface SchemaEncoder {
 
     /** Checks that data with its prefix fits a version of the topic's subject. Returns null if there is no such subject. */
     Encoded check(String topic, boolean isKey, byte[] data);
+
+    /** Checks many keys or values like {@link #check}. The result may remember the registry's responses, and is not thread-safe. */
+    default Function<byte[], Encoded> checker(String topic, boolean isKey) {
+        return data -> check(topic, isKey, data);
+    }
 }

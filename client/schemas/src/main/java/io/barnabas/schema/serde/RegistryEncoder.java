@@ -24,8 +24,10 @@ import io.barnabas.schema.protobuf.ProtobufSchema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.apache.avro.Schema;
 
 /** Encodes the JSON that {@link RecordJson} shows, with the schemas of a registry. Thread-safe. */
@@ -180,16 +182,23 @@ public final class RegistryEncoder implements SchemaEncoder {
 
     @Override
     public Encoded check(String topic, boolean isKey, byte[] data) {
+        return checker(topic, isKey).apply(data);
+    }
+
+    @Override
+    public Function<byte[], Encoded> checker(String topic, boolean isKey) {
         String subject = subject(topic, isKey);
-        if (latest(subject) == null) {
-            return null;
-        }
+        Map<SchemaId, Integer> versions = new HashMap<>();
+        return latest(subject) == null ? data -> null : data -> checkVersion(subject, versions, data);
+    }
+
+    private Encoded checkVersion(String subject, Map<SchemaId, Integer> versions, byte[] data) {
         if (!SchemaPrefix.isPresent(data)) {
             throw new RecordFormatException("It has no schema, but the topic has the subject " + subject);
         }
         SchemaId id = SchemaPrefix.schemaId(data);
         SchemaText text = registry.byId(id);
-        Integer version = registry.versionOf(subject, text);
+        Integer version = versions.computeIfAbsent(id, same -> registry.versionOf(subject, text));
         if (version == null) {
             throw new RecordFormatException("Its schema " + id + " is not a version of the subject " + subject);
         }

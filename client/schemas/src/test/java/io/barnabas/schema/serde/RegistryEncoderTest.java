@@ -296,6 +296,20 @@ class RegistryEncoderTest {
     }
 
     @Test
+    void shouldCheckMoreCopiesOfASchemaWithoutRequests() {
+        setLatest(schema(7, "AVRO", "\"string\""));
+        registry.respond("POST /subjects/orders-value?deleted=true", 200, "{\"version\": 1}");
+        var checker = encoder.checker("orders", false);
+        assertEquals("\"a\"", checker.apply(HEX.parseHex("00000000070261")).json());
+        int requests = registry.requests.size();
+
+        assertEquals("\"b\"", checker.apply(HEX.parseHex("00000000070262")).json());
+        assertThrows(RecordFormatException.class, () -> checker.apply(HEX.parseHex("000000000708")));
+
+        assertEquals(requests, registry.requests.size());
+    }
+
+    @Test
     void shouldAcceptOnlyCopiesThatFitAVersionOfTheSubject() {
         setLatest(schema(7, "AVRO", "\"string\""));
         String lookup = "POST /subjects/orders-value?deleted=true";

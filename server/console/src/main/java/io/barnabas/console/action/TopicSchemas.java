@@ -13,6 +13,7 @@ import io.barnabas.console.page.Format;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.storage.validation.SchemaId;
 import java.nio.ByteBuffer;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,10 @@ final class TopicSchemas {
     private final MessageSearch.Result newest;
     /** Whether the user has Read on the topic. Errors and decoded values need it, because they quote the schema and a stored message. */
     private final boolean showsDetails;
+
+    private final Map<Part, Function<byte[], Encoded>> checkers = new EnumMap<>(Part.class);
+    /** Null until the first use, and without a registry. */
+    private SchemaEncoder loaded;
 
     /** The parts of a message that can have a schema. */
     enum Part {
@@ -157,7 +162,9 @@ final class TopicSchemas {
         if (!part.isIn(copy)) {
             return null;
         }
-        Encoded encoded = call(part, encoder -> encoder.check(topic, part == Part.KEY, part.withPrefix(copy)));
+        Encoded encoded =
+                call(part, encoder -> checkers.computeIfAbsent(part, same -> encoder.checker(topic, part == Part.KEY))
+                        .apply(part.withPrefix(copy)));
         if (encoded == null && !part.namesSchema(copy)) {
             requireKnownFormat();
             if (example(part) != null) {
@@ -188,7 +195,10 @@ final class TopicSchemas {
     private Encoded call(Part part, Function<SchemaEncoder, Encoded> call) {
         String problem;
         try {
-            Encoded encoded = encoders == null ? null : call.apply(encoders.get());
+            if (loaded == null && encoders != null) {
+                loaded = encoders.get();
+            }
+            Encoded encoded = loaded == null ? null : call.apply(loaded);
             return encoded == null || showsDetails
                     ? encoded
                     : new Encoded("that of the topic", needsRead(), encoded.prefix(), encoded.payload());
