@@ -32,6 +32,9 @@
       <p>And ${page.moreRows()} more.</p>
     @endif
   @endif
+  @for(var link : page.links())
+    <p><a class="button" href="${link.address()}">${link.title()}</a></p>
+  @endfor
   @if(page.token() != null)
     <form method="post" action="/actions/confirm">
       <input type="hidden" name="token" value="${page.token()}">
@@ -40,7 +43,8 @@
       <small class="hint">This is a preview. Nothing has changed yet.</small>
     </form>
   @elseif(page.next() != null)
-    <p><a class="button primary" href="${page.next()}" autofocus>Show the result</a></p>
+    <%-- The browser cannot come back to this page, and only its links continue without duplicates. --%>
+    <p><a class="button primary" href="${page.next()}" target="${page.links().isEmpty() ? null : "_blank"}" autofocus>Show the result</a></p>
   @else
     <p><a class="button" href="/" id="back">Back</a></p>
   @endif

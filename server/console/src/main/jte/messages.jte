@@ -46,5 +46,7 @@
   </div>
   @if(frame.hasActions() && page.isSingle() && !page.rows().isEmpty() && page.rows().get(0).value() != null)
     @template.send(topic = page.form().topic(), row = page.rows().get(0))
+  @elseif(frame.hasActions() && !page.isSingle() && page.live() == null && (!page.rows().isEmpty() || page.next() != null))
+    @template.replay(form = page.form())
   @endif
 `)

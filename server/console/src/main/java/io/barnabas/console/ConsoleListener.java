@@ -184,6 +184,7 @@ public final class ConsoleListener implements HttpListener {
                     metadata,
                     () -> broker.broker().dynamicConfig().current().effective().topicConfigDefaults(),
                     SchemaLibraries.encoders(broker.config()),
+                    schemas,
                     IntegrationPages.connect(broker.config().get(BarnabasConfigs.CONNECT_URL))));
             pages.putAll(changing.balancerPreviews(cluster.balancer()));
             AdminActions admin = new AdminActions(broker, brokers, authorizer(broker), changing, templates);

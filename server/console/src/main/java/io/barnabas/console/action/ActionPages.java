@@ -8,7 +8,9 @@ import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.integration.JsonSource;
+import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.messages.MessageSearch;
+import io.barnabas.console.messages.MessagesPage.Link;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
@@ -67,14 +69,15 @@ public final class ActionPages {
             Supplier<MetadataImage> metadata,
             Supplier<Map<String, String>> topicDefaults,
             Supplier<SchemaEncoder> encoders,
+            SchemaDecoder decoder,
             JsonSource connect) {
         TopicSettings settings = new TopicSettings(brokers, brokerId);
         ReplicaSizes sizes = new ReplicaSizes(brokers, metadata);
         Function<TopicImage, StoredMessages> stored = topic -> new StoredMessages(topic, offsets, sizes);
         TopicAlteration alteration = new TopicAlteration(metadata, brokers, stored, topicDefaults, brokerId, time);
         TopicDeletion deletion = new TopicDeletion(metadata, brokers, settings, stored);
-        MessageSending sending = new MessageSending(
-                metadata, brokers, new MessageSearch(brokers, metadata, offsets, time), settings, encoders, time);
+        MessageSearch search = new MessageSearch(brokers, metadata, offsets, time);
+        MessageSending sending = new MessageSending(metadata, brokers, search, settings, encoders, time);
         ConnectorActions connectors = new ConnectorActions(connect);
         return Map.ofEntries(
                 Map.entry("/actions/offsets", preview(new OffsetReset(groups, offsets, brokers))),
@@ -86,6 +89,7 @@ public final class ActionPages {
                 Map.entry("/actions/delete-topic", preview(deletion::planDeletion)),
                 Map.entry(PRODUCE, preview(sending::planNew)),
                 Map.entry("/actions/resend", preview(sending::planCopy)),
+                Map.entry(Replay.PATH, preview(new Replay(metadata, search, offsets, decoder, sending, time))),
                 Map.entry("/actions/leaders", preview(new LeaderElection(metadata, brokers, brokerId))),
                 Map.entry("/actions/pause-connector", preview(connectors::planPause)),
                 Map.entry("/actions/resume-connector", preview(connectors::planResumption)),
@@ -113,6 +117,7 @@ public final class ActionPages {
      * @param moreRows the number of rows that are not shown
      * @param token confirms the change. Null if there is nothing to confirm
      * @param next the address of a page that shows the result. Null if there is none
+     * @param links the previews of what is left to do
      */
     public record Step(
             String title,
@@ -122,7 +127,8 @@ public final class ActionPages {
             List<List<String>> rows,
             int moreRows,
             String token,
-            String next) {}
+            String next,
+            List<Link> links) {}
 
     /** The page that shows what an action would change. */
     Page preview(Action action) {
@@ -131,7 +137,7 @@ public final class ActionPages {
             try {
                 plan = action.plan(request, user);
             } catch (ActionException e) {
-                return impossible(e.getMessage(), user);
+                return impossible(e.getMessage(), e.links, user);
             }
             List<List<String>> rows =
                     plan.rows().subList(0, Math.min(MAX_ROWS, plan.rows().size()));
@@ -144,7 +150,8 @@ public final class ActionPages {
                             rows,
                             plan.rows().size() - rows.size(),
                             pending.add(plan, user.principal()),
-                            null),
+                            null,
+                            List.of()),
                     user);
         };
     }
@@ -166,12 +173,17 @@ public final class ActionPages {
         String title = oneLine(plan.title());
         LOG.info("{} at {} started a change in the console: {}", user.principal(), user.clientAddress(), title);
         List<String> problems = null;
+        ActionPlan.Report report;
         try {
             problems = plan.change().apply(user);
         } catch (ActionException e) {
             problems = List.of(e.getMessage());
         } finally {
-            auditor.onConsoleAction(user, plan.subject(), plan.title(), problems != null && problems.isEmpty());
+            report = plan.report().get();
+            report.notes().forEach(note -> LOG.info("{}: {}", title, oneLine(note)));
+            String action =
+                    report.notes().isEmpty() ? plan.title() : plan.title() + ". " + String.join(" ", report.notes());
+            auditor.onConsoleAction(user, plan.subject(), action, problems != null && problems.isEmpty());
         }
         if (problems.isEmpty()) {
             LOG.info("The change is complete: {}", title);
@@ -181,13 +193,16 @@ public final class ActionPages {
         return render(
                 new Step(
                         plan.title(),
-                        problems.isEmpty() ? List.of("Done.") : List.of(),
+                        problems.isEmpty()
+                                ? List.of(("Done. " + String.join(" ", report.notes())).strip())
+                                : report.notes(),
                         problems.subList(0, Math.min(MAX_ROWS, problems.size())),
                         List.of(),
                         List.of(),
                         0,
                         null,
-                        plan.next()),
+                        plan.next(),
+                        report.links()),
                 user);
     }
 
@@ -197,8 +212,13 @@ public final class ActionPages {
     }
 
     Response impossible(String reason, User user) {
+        return impossible(reason, List.of(), user);
+    }
+
+    private Response impossible(String reason, List<Link> links, User user) {
         return render(
-                new Step("This is not possible", List.of(), List.of(reason), List.of(), List.of(), 0, null, null),
+                new Step(
+                        "This is not possible", List.of(), List.of(reason), List.of(), List.of(), 0, null, null, links),
                 user);
     }
 

@@ -14,10 +14,11 @@ import io.barnabas.common.message.ProduceRequestData.TopicProduceData;
 import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.message.ProduceResponseData.PartitionProduceResponse;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.common.record.Record;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.console.access.User;
 import io.barnabas.console.action.TopicSchemas.Part;
 import io.barnabas.console.cluster.TopicSettings;
@@ -34,11 +35,12 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -51,6 +53,14 @@ final class MessageSending {
     private static final int MAX_VERSION = 9;
     private static final short ALL_REPLICAS = -1;
     private static final int MAX_JSON_CHARS = 4_000;
+    /** The errors that a leader returns only before it appends. NOT_LEADER_OR_FOLLOWER, for example, can also come afterwards. */
+    private static final Set<Errors> REFUSALS = Set.of(
+            Errors.NOT_ENOUGH_REPLICAS,
+            Errors.MESSAGE_TOO_LARGE,
+            Errors.RECORD_LIST_TOO_LARGE,
+            Errors.INVALID_RECORD,
+            Errors.INVALID_TIMESTAMP,
+            Errors.TOPIC_AUTHORIZATION_FAILED);
 
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;
@@ -201,25 +211,19 @@ final class MessageSending {
         Message message = read(user, from, partition, offset);
         Content content = new Content(message);
         int checksum = content.checksum();
-        TopicSchemas schemas = new TopicSchemas(topic, search, encoders, user);
-        Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
-        for (Part part : Part.values()) {
-            encoded.put(part, schemas.check(part, message));
-        }
+        Target target = new Target(from, topic, user);
+        Map<Part, Encoded> encoded = target.check(message);
         List<String> notes = new ArrayList<>(
                 List.of("The copy has the stored bytes of key, value and headers, and the present time."));
         if (!message.note().isEmpty()) {
             notes.add(message.note() + ", which may have been aborted. The copy is outside of any transaction.");
         }
-        if (isEncrypted(from) && !isEncrypted(topic.name())) {
-            notes.add(from + " is encrypted, but " + topic.name()
-                    + " is not. The copy will be readable on the brokers' disks.");
-        }
+        target.encryptionWarning().ifPresent(notes::add);
         return plan(
                 "Send message " + partition + " / " + offset + " of " + from + " again",
                 notes,
                 topic,
-                topic.name().equals(from) ? partition : partitionOf(content.key, topic),
+                target.partitionFor(message),
                 content,
                 encoded,
                 confirming -> {
@@ -231,8 +235,70 @@ final class MessageSending {
                 });
     }
 
-    private boolean isEncrypted(String topic) {
-        return SettingEffect.isTrue("barnabas.encryption", Checks.settings(settings, topic));
+    /** A topic that gets copies of stored messages, with its present settings and schemas. */
+    final class Target {
+        private final String source;
+        private final TopicImage topic;
+        private final Map<String, String> values;
+        private final TopicSchemas schemas;
+
+        Target(String source, TopicImage topic, User user) {
+            this.source = source;
+            this.topic = topic;
+            values = Checks.settings(settings, topic.name());
+            schemas = new TopicSchemas(topic, search, encoders, user);
+        }
+
+        /** Checks that a whole message suits the topic. Returns its parts as decoded; null for those without a schema. */
+        Map<Part, Encoded> check(Message message) {
+            Content content = new Content(message);
+            requireKey(topic, isCompacted(), content);
+            int bytes = content.batch(0).sizeInBytes();
+            if (bytes > maxBatchBytes()) {
+                throw new ActionException("It has " + Format.count(bytes, "byte") + " without compression, but "
+                        + topic.name() + " accepts only " + Format.count(maxBatchBytes())
+                        + ". See its max.message.bytes and segment.bytes.");
+            }
+            Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
+            for (Part part : Part.values()) {
+                encoded.put(part, schemas.check(part, message));
+            }
+            return encoded;
+        }
+
+        /** Messages without a key stay together, so that they keep their order. */
+        int partitionFor(Message message) {
+            return topic.name().equals(source) || message.key().size() < 0
+                    ? message.partition() % topic.partitionCount()
+                    : partitionOf(message.key().bytes(), topic);
+        }
+
+        boolean isCompacted() {
+            return SettingEffect.compacts(values);
+        }
+
+        int maxBatchBytes() {
+            return Math.min(
+                    Integer.parseInt(values.get("max.message.bytes").strip()),
+                    Integer.parseInt(values.get("segment.bytes").strip()));
+        }
+
+        Optional<String> encryptionWarning() {
+            return isEncrypted(Checks.settings(settings, source)) && !isEncrypted(values)
+                    ? Optional.of(source + " is encrypted, but " + topic.name()
+                            + " is not. The copy will be readable on the brokers' disks.")
+                    : Optional.empty();
+        }
+    }
+
+    private static boolean isEncrypted(Map<String, String> settings) {
+        return SettingEffect.isTrue("barnabas.encryption", settings);
+    }
+
+    private static void requireKey(TopicImage topic, boolean isCompacted, Content content) {
+        if (isCompacted && content.key == null) {
+            throw new ActionException(topic.name() + " is compacted, so its messages need a key.");
+        }
     }
 
     private Message read(User user, String topic, int partition, long offset) {
@@ -269,9 +335,8 @@ final class MessageSending {
             Map<Part, Encoded> encoded,
             Function<User, Content> confirmed) {
         boolean isCompacted = SettingEffect.compacts(Checks.settings(settings, topic.name()));
-        if (isCompacted && shown.key == null) {
-            throw new ActionException(topic.name() + " is compacted, so its messages need a key.");
-        } else if (isCompacted && shown.value != null) {
+        requireKey(topic, isCompacted, shown);
+        if (isCompacted && shown.value != null) {
             notes.add("The topic is compacted, so this message replaces all earlier ones with its key.");
         } else if (!isCompacted && shown.value == null) {
             notes.add("This is a tombstone. It deletes nothing, because the topic is not compacted.");
@@ -298,10 +363,20 @@ final class MessageSending {
                 });
     }
 
-    private void produce(String topic, int partition, MemoryRecords batch) {
+    /** A batch was not acknowledged, but may be stored. */
+    static final class UnknownOutcomeException extends ActionException {
+        private static final long serialVersionUID = 1L;
+
+        UnknownOutcomeException(String message) {
+            super(message);
+        }
+    }
+
+    /** Sends a batch once. After any {@link ActionException} but an {@link UnknownOutcomeException}, it is not stored. */
+    void produce(String topic, int partition, MemoryRecords batch) {
         MetadataImage image = metadata.get();
         if (!image.hasLeader(topic, partition)) {
-            throw new ActionException("The partition has no leader. Nothing was sent.");
+            throw new ActionException("Partition " + partition + " of " + topic + " has no leader.");
         }
         ProduceRequestData request = new ProduceRequestData()
                 .setAcks(ALL_REPLICAS)
@@ -310,23 +385,30 @@ final class MessageSending {
                         .setName(topic)
                         .setPartitionData(List.of(
                                 new PartitionProduceData().setIndex(partition).setRecords(batch)))));
-        PartitionProduceResponse result = Checks.await(
-                "The leader of the partition",
-                brokers.send(
-                        image.partition(topic, partition).leader(),
-                        request,
-                        MAX_VERSION,
-                        (ProduceResponseData read) ->
-                                read.responses().get(0).partitionResponses().get(0)));
-        Checks.noError(
-                result.errorCode(),
-                result.recordErrors().isEmpty()
-                        ? result.errorMessage()
-                        : result.recordErrors().get(0).batchIndexErrorMessage());
+        PartitionProduceResponse result = BrokerClient.await(brokers.send(
+                image.partition(topic, partition).leader(),
+                request,
+                MAX_VERSION,
+                (ProduceResponseData read) ->
+                        read.responses().get(0).partitionResponses().get(0)));
+        if (result == null) {
+            throw new UnknownOutcomeException(
+                    "The leader of the partition does not answer. Look whether something has changed before you try again.");
+        }
+        if (result.errorCode() != Errors.NONE.code()) {
+            String reason = Checks.reason(
+                    result.errorCode(),
+                    result.recordErrors().isEmpty()
+                            ? result.errorMessage()
+                            : result.recordErrors().get(0).batchIndexErrorMessage());
+            throw REFUSALS.contains(Errors.forCode(result.errorCode()))
+                    ? new ActionException(reason)
+                    : new UnknownOutcomeException(reason);
+        }
     }
 
     /** Key, value and headers. The first two can be null. */
-    private static final class Content {
+    static final class Content {
         private final byte[] key;
         private final byte[] value;
         private final Header[] headers;
@@ -351,14 +433,11 @@ final class MessageSending {
         }
 
         MemoryRecords batch(long timestamp) {
-            return MemoryRecords.withRecords(
-                    Compression.NONE,
-                    List.of(new Record(
-                            0,
-                            timestamp,
-                            key == null ? null : ByteBuffer.wrap(key),
-                            value == null ? null : ByteBuffer.wrap(value),
-                            headers)));
+            return appendTo(new RecordBatchBuilder(Compression.NONE), timestamp).build();
+        }
+
+        RecordBatchBuilder appendTo(RecordBatchBuilder batch, long timestamp) {
+            return batch.append(timestamp, key, value, headers);
         }
 
         int checksum() {

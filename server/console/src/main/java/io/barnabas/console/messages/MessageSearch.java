@@ -6,6 +6,7 @@ import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchPartition;
 import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.metadata.MetadataImage;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -188,7 +190,8 @@ public final class MessageSearch {
                         topic,
                         scans.stream()
                                 .map(scan -> part(scan.partition, scan.fetchOffset(), scan.partBytes()))
-                                .toList())));
+                                .toList(),
+                        false)));
         answers.forEach((leader, answer) -> {
             Map<Integer, Fetched> parts = BrokerClient.await(answer);
             List<PartitionScan> scans = byLeader.get(leader);
@@ -224,18 +227,25 @@ public final class MessageSearch {
         return offsets.mayBeRemote(new TopicPartition(topic, partition), offset);
     }
 
-    record Fetched(Errors error, MemoryRecords records) {}
+    /** @param aborted the aborted transactions among the records. Only a fetch with {@code read_committed} has them */
+    record Fetched(Errors error, MemoryRecords records, long lastStableOffset, List<AbortedTransaction> aborted) {}
 
     /** Fetches a part of one partition. Returns null if its leader does not answer. */
     Fetched fetch(String topic, int partition, long offset, int maxBytes) {
-        Map<Integer, Fetched> parts =
-                BrokerClient.await(fetch(leader(topic, partition), topic, List.of(part(partition, offset, maxBytes))));
+        return fetch(topic, partition, offset, maxBytes, false);
+    }
+
+    Fetched fetch(String topic, int partition, long offset, int maxBytes, boolean readCommitted) {
+        Map<Integer, Fetched> parts = BrokerClient.await(
+                fetch(leader(topic, partition), topic, List.of(part(partition, offset, maxBytes)), readCommitted));
         return parts == null ? null : parts.get(partition);
     }
 
-    private CompletableFuture<Map<Integer, Fetched>> fetch(int leader, String topic, List<FetchPartition> parts) {
+    private CompletableFuture<Map<Integer, Fetched>> fetch(
+            int leader, String topic, List<FetchPartition> parts, boolean readCommitted) {
         FetchRequestData request = new FetchRequestData()
                 .setReplicaId(CONSUMER)
+                .setIsolationLevel((byte) (readCommitted ? 1 : 0))
                 .setMaxBytes(MAX_FETCH_BYTES)
                 .setTopics(List.of(new FetchTopic().setTopic(topic).setPartitions(parts)));
         return brokers.send(leader, request, MAX_VERSION, MessageSearch::copy);
@@ -263,7 +273,10 @@ public final class MessageSearch {
                         .put(received.buffer())
                         .flip());
             }
-            parts.put(part.partitionIndex(), new Fetched(Errors.forCode(part.errorCode()), records));
+            List<AbortedTransaction> aborted = Objects.requireNonNullElse(part.abortedTransactions(), List.of());
+            parts.put(
+                    part.partitionIndex(),
+                    new Fetched(Errors.forCode(part.errorCode()), records, part.lastStableOffset(), aborted));
         }));
         return parts;
     }

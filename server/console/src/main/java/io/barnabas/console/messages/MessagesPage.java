@@ -41,7 +41,7 @@ public final class MessagesPage implements Page {
     /** Show the messages before these positions. */
     private static final String BEFORE = "before";
     /** Show the messages from these positions on. */
-    private static final String AFTER = "after";
+    static final String AFTER = "after";
     /** The first partition of this step, in a topic that has too many for one. */
     private static final String FIRST = "first";
     /** The tally of the earlier steps. */
@@ -381,6 +381,11 @@ public final class MessagesPage implements Page {
      * @param otherwise the offset if the request has neither positions, nor an offset, nor a time
      */
     private Map<Integer, Long> start(Request request, SearchForm form, int maxPartitions, long otherwise) {
+        return start(request, form, maxPartitions, otherwise, offsets);
+    }
+
+    static Map<Integer, Long> start(
+            Request request, SearchForm form, int maxPartitions, long otherwise, PartitionOffsets offsets) {
         String positions = request.parameter(AFTER) + request.parameter(BEFORE);
         if (!positions.isEmpty()) {
             return checked(positions, Positions::parse);
@@ -423,7 +428,7 @@ public final class MessagesPage implements Page {
         return request.parameter(name).isEmpty() ? 0 : number(request.parameter(name), name, Integer.MAX_VALUE);
     }
 
-    private static <T> T checked(String parameter, Function<String, T> parser) {
+    static <T> T checked(String parameter, Function<String, T> parser) {
         try {
             return parser.apply(parameter);
         } catch (IllegalArgumentException e) {

@@ -26,6 +26,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.FakeCluster;
+import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
@@ -122,7 +123,14 @@ class ActionPagesTest {
 
     private String preview(String path, String... parameters) {
         return Html.of(pages.previews(
-                        cluster.brokers, cluster.groups, cluster.offsets, cluster.metadata::image, Map::of, null, null)
+                        cluster.brokers,
+                        cluster.groups,
+                        cluster.offsets,
+                        cluster.metadata::image,
+                        Map::of,
+                        null,
+                        SchemaDecoder.NONE,
+                        null)
                 .get(path)
                 .show(Html.request(parameters), user));
     }

@@ -27,6 +27,7 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.integration.IntegrationPages;
 import io.barnabas.console.integration.JsonSource;
+import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.messages.FakeLogs;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Page;
@@ -98,6 +99,7 @@ class ChangesTest {
                 cluster.metadata::image,
                 () -> FakeTopics.DEFAULTS,
                 null,
+                SchemaDecoder.NONE,
                 connect);
     }
 
@@ -146,6 +148,8 @@ class ChangesTest {
         "produce, WRITE TOPIC orders",
         "resend, WRITE TOPIC orders",
         "resend, READ TOPIC orders",
+        "replay, WRITE TOPIC orders",
+        "replay, READ TOPIC orders",
         "setting, ALTER_CONFIGS TOPIC orders",
         "partitions, ALTER TOPIC orders",
         "empty-topic, DELETE TOPIC orders",
@@ -179,7 +183,7 @@ class ChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"produce", "resend", "setting", "partitions", "empty-topic", "delete-topic"})
+    @ValueSource(strings = {"produce", "resend", "replay", "setting", "partitions", "empty-topic", "delete-topic"})
     void shouldChangeNeitherInternalTopicsNorANewTopicWithTheSameName(String action) {
         assertRefused("internal topic", preview(action, "_schemas", 0, ""));
         assertRefused("internal topic", preview(action, "__consumer_offsets", 0, ""));

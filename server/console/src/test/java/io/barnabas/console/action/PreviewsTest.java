@@ -22,6 +22,7 @@ import io.barnabas.common.record.Record;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.FakeCluster;
+import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.messages.FakeLogs;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
@@ -154,6 +155,7 @@ class PreviewsTest {
                         cluster.metadata::image,
                         () -> FakeTopics.DEFAULTS,
                         encoders,
+                        SchemaDecoder.NONE,
                         null)
                 .get("/actions/" + action)
                 .show(Html.request(all.toArray(String[]::new)), user));

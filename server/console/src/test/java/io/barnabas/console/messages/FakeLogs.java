@@ -4,12 +4,14 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchPartition;
 import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
 import io.barnabas.common.message.FetchResponseData.FetchableTopicResponse;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
@@ -81,12 +83,41 @@ public final class FakeLogs {
                 left = Math.max(0, left - part.sizeInBytes());
                 fetchedBytes += part.sizeInBytes();
                 isEmpty &= part.sizeInBytes() == 0;
-                parts.add(
-                        new PartitionData().setPartitionIndex(asked.partition()).setRecords(part));
+                parts.add(withTransactions(request, log(topic.topic(), asked.partition()), asked.fetchOffset())
+                        .setPartitionIndex(asked.partition())
+                        .setRecords(part));
             }
             responses.add(new FetchableTopicResponse().setTopic(topic.topic()).setPartitions(parts));
         }
         return new FetchResponseData().setResponses(responses);
+    }
+
+    private PartitionData withTransactions(FetchRequestData request, List<MemoryRecords> log, long from) {
+        if (request.isolationLevel() == 0) {
+            return new PartitionData();
+        }
+        Map<Long, Long> open = new HashMap<>();
+        List<AbortedTransaction> aborted = new ArrayList<>();
+        log.stream()
+                .map(MemoryRecords::firstBatch)
+                .filter(RecordBatch::isTransactional)
+                .forEach(batch -> {
+                    open.putIfAbsent(batch.producerId(), batch.baseOffset());
+                    if (batch.isControlBatch()) {
+                        long first = open.remove(batch.producerId());
+                        if (batch.lastOffset() >= from
+                                && ControlRecordType.parse(
+                                                batch.iterator().next().key())
+                                        == ControlRecordType.ABORT) {
+                            aborted.add(new AbortedTransaction()
+                                    .setProducerId(batch.producerId())
+                                    .setFirstOffset(first));
+                        }
+                    }
+                });
+        return new PartitionData()
+                .setAbortedTransactions(aborted)
+                .setLastStableOffset(open.values().stream().reduce(offset(log, PartitionOffsets.LATEST), Math::min));
     }
 
     private static MemoryRecords read(List<MemoryRecords> log, long offset, int maxBytes, boolean atLeastOne) {

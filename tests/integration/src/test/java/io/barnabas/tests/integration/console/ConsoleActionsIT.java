@@ -126,6 +126,9 @@ class ConsoleActionsIT {
                         2,
                         "min.insync.replicas=1",
                         "offsets.topic.num.partitions=1",
+                        "transaction.state.log.num.partitions=1",
+                        "transaction.state.log.replication.factor=1",
+                        "transaction.state.log.min.isr=1",
                         "authorizer.class.name=kafka.security.authorizer.AclAuthorizer",
                         "super.users=User:ANONYMOUS"));
                 ClusterAdmin client = new ClusterAdmin(started)) {
@@ -139,6 +142,7 @@ class ConsoleActionsIT {
             deleteGroup();
             extendEmptyAndDelete();
             produceWithSchemas();
+            replayDeadLetters();
             changeUsersAclsAndQuotas();
             produceWithTooFewReplicas();
 
@@ -199,7 +203,7 @@ class ConsoleActionsIT {
         assertDone(act(AclOperation.READ, "/actions/resend?topic=orders&partition=1&offset=0&to=orders", null));
 
         // Then
-        List<ConsumerRecord<byte[], byte[]>> records = read(3);
+        List<ConsumerRecord<byte[], byte[]>> records = read(AT_APACHE, 3);
         assertEquals("confidential\ntext", new String(records.get(1).value(), UTF_8));
         assertArrayEquals(
                 new Header[] {new RecordHeader("h", new byte[] {'1'})},
@@ -325,6 +329,80 @@ class ConsoleActionsIT {
         }
     }
 
+    private void replayDeadLetters() throws Exception {
+        // Given: each kind of broker leads a partition with an aborted, a committed and an open transaction.
+        admin.create("dead", List.of(List.of(1), List.of(2)));
+        admin.create("retry", List.of(List.of(2)));
+        allow("alice", AclOperation.READ, ResourceType.TOPIC, "dead");
+        allow("alice", AclOperation.WRITE, ResourceType.TOPIC, "retry");
+        List<Header> headers = List.of(new RecordHeader("a", new byte[] {-1}), new RecordHeader("a", null));
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        cluster.bootstrap(),
+                        "transactional.id",
+                        "shop",
+                        "transaction.timeout.ms",
+                        600_000),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            producer.initTransactions();
+            for (String state : List.of("aborted", "committed", "open")) {
+                producer.beginTransaction();
+                for (int partition = 0; partition < 2; partition++) {
+                    byte[] value = (state + partition).getBytes(UTF_8);
+                    producer.send(new ProducerRecord<>("dead", partition, new byte[] {-2}, value, headers))
+                            .get();
+                }
+                if (state.equals("aborted")) {
+                    producer.abortTransaction();
+                } else if (state.equals("committed")) {
+                    producer.send(new ProducerRecord<>("dead", 0, null, new byte[] {-1}))
+                            .get();
+                    producer.commitTransaction();
+                }
+            }
+
+            // When
+            String search = "?topic=dead&filter=" + URLEncoder.encode("value != \"\"", UTF_8);
+            awaitPage("/messages" + search, "action=\"/actions/replay\"");
+            String preview = awaitPage(
+                    "/actions/replay" + search + "&to=retry",
+                    "Send 2 messages.*2 messages of aborted.*2 messages in or after an open.*1 that cannot be decoded");
+            String result = confirm(preview);
+            Matcher rest = Pattern.compile("href=\"([^\"]+)\">(Preview the rest|They have arrived)")
+                    .matcher(result);
+            assertTrue(rest.find(), result);
+            producer.commitTransaction();
+            assertDone(confirm(awaitPage(rest.group(1).replace("&amp;", "&"), "Send 2 messages")));
+        }
+
+        // Then
+        List<ConsumerRecord<byte[], byte[]>> copies = read(new TopicPartition("retry", 0), 4);
+        assertEquals(
+                List.of("committed0", "committed1", "open0", "open1"),
+                copies.stream().map(copy -> new String(copy.value(), UTF_8)).toList());
+        for (ConsumerRecord<byte[], byte[]> copy : copies) {
+            assertArrayEquals(new byte[] {-2}, copy.key());
+            assertArrayEquals(headers.toArray(), copy.headers().toArray());
+        }
+    }
+
+    private String awaitPage(String path, String regex) {
+        String[] page = {""};
+        Await.until(
+                path + " shows " + regex,
+                LIMIT,
+                () -> {
+                    page[0] = send("alice", path, null).body();
+                    return Pattern.compile(regex, Pattern.DOTALL)
+                            .matcher(page[0])
+                            .find();
+                },
+                () -> page[0]);
+        return page[0];
+    }
+
     private void changeUsersAclsAndQuotas() throws Exception {
         String user = "user=carol&password=confidential&repeated=confidential&mechanism=SCRAM-SHA-512";
         String quota = "/actions/quota?key=producer_byte_rate&limit=1+kB&user=";
@@ -420,13 +498,13 @@ class ConsoleActionsIT {
                 .offset();
     }
 
-    private List<ConsumerRecord<byte[], byte[]>> read(int count) {
+    private List<ConsumerRecord<byte[], byte[]>> read(TopicPartition partition, int count) {
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", cluster.bootstrap(), "auto.offset.reset", "earliest"),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer())) {
-            consumer.assign(List.of(AT_APACHE));
+            consumer.assign(List.of(partition));
             Await.until("the messages arrive", LIMIT, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(records::add);
                 return records.size() == count;
