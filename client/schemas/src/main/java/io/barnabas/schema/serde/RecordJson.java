@@ -7,14 +7,13 @@ import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
  * Converts keys and values with a schema into JSON. The web console loads it with a class loader of its own, so all of its types
  * belong to the JDK. Thread-safe.
  */
-public final class RecordJson implements BiFunction<byte[], Boolean, String> {
+public final class RecordJson implements Function<byte[], String> {
     /** The limits of one record. It is decoded in the broker's heap, and a few bytes can stand for gigabytes of JSON. */
     private static final int MAX_CHARS = 1 << 20;
 
@@ -34,12 +33,11 @@ public final class RecordJson implements BiFunction<byte[], Boolean, String> {
     /**
      * Returns the JSON text in the {@linkplain PlainJson plain form}.
      *
-     * @param isForFilter makes no difference: a filter sees what the page shows
      * @throws UncheckedIOException if the registry does not answer
      * @throws RuntimeException if the schema is unknown or does not fit, or if the record exceeds a limit
      */
     @Override
-    public String apply(byte[] data, Boolean isForFilter) {
+    public String apply(byte[] data) {
         try {
             return text.decode(data, true).json();
         } catch (SchemaRegistryException e) {

@@ -213,8 +213,7 @@ public final class RegistryEncoder implements SchemaEncoder {
 
     private Encoded encoded(Target target, byte[] payload) {
         byte[] prefix = target.prefix();
-        return new Encoded(
-                target.name(messages), decoder.apply(SchemaPrefix.join(prefix, payload), false), prefix, payload);
+        return new Encoded(target.name(messages), decoder.apply(SchemaPrefix.join(prefix, payload)), prefix, payload);
     }
 
     /** Null only if the registry says that it has no such subject. */

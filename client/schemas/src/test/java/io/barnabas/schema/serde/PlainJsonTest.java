@@ -58,7 +58,7 @@ class PlainJsonTest {
     static String show(SchemaText schema, byte[] payload) {
         byte[] indexes = new byte[schema.type() == SchemaType.PROTOBUF ? 1 : 0];
         return new RecordJson(id -> schema, Map.of())
-                .apply(SchemaPrefix.join(SchemaPrefix.prepend(7, indexes), payload), false);
+                .apply(SchemaPrefix.join(SchemaPrefix.prepend(7, indexes), payload));
     }
 
     static byte[] store(SchemaText schema, String text) throws Exception {

@@ -51,7 +51,7 @@ class RecordTextTest {
 
     private static String plain(SchemaType type, String schema, String hex) {
         byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex(hex.replace(" ", "")));
-        return new RecordJson(id -> SchemaText.of(type, schema), Map.of()).apply(data, true);
+        return new RecordJson(id -> SchemaText.of(type, schema), Map.of()).apply(data);
     }
 
     @Test
@@ -127,7 +127,7 @@ class RecordTextTest {
         assertTrue(error.contains("Order.Payment or Order.Refund") && error.contains("protobuf.message.0.1"), error);
         assertEquals(
                 "{\"paid\":50}",
-                new RecordJson(id -> schema, Map.of("protobuf.message.0.1", "Order.Payment")).apply(data, false));
+                new RecordJson(id -> schema, Map.of("protobuf.message.0.1", "Order.Payment")).apply(data));
     }
 
     @Test
@@ -214,8 +214,8 @@ class RecordTextTest {
         byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex(start + element.repeat(4_000) + end));
 
         // When
-        RecordFormatException cut = assertThrows(
-                RecordFormatException.class, () -> new RecordJson(id -> text, Map.of()).apply(data, false));
+        RecordFormatException cut =
+                assertThrows(RecordFormatException.class, () -> new RecordJson(id -> text, Map.of()).apply(data));
 
         // Then
         assertTrue(cut.getMessage().contains("too long as JSON"), cut.getMessage());

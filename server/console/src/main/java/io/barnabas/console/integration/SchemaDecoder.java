@@ -6,7 +6,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.validation.SchemaId;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Converts keys and values with a schema into JSON. Thread-safe. */
 public final class SchemaDecoder {
@@ -17,7 +17,7 @@ public final class SchemaDecoder {
     /** The time for which the registry is skipped after a failure. Otherwise each message of a page would wait for its own timeout. */
     private static final long BACKOFF_MS = 10_000;
 
-    private final BiFunction<byte[], Boolean, String> converter;
+    private final Function<byte[], String> converter;
     private final Time time;
     private volatile long silentUntilMs = Long.MIN_VALUE;
 
@@ -30,10 +30,10 @@ public final class SchemaDecoder {
     public record Decoded(SchemaId schemaId, String json, String problem) {}
 
     /**
-     * @param converter returns JSON, for a filter if its second argument is true. It throws {@link UncheckedIOException} if the
+     * @param converter returns JSON. It throws {@link UncheckedIOException} if the
      *     registry does not answer, and other exceptions if the bytes do not fit their schema. Null if there is no registry
      */
-    public SchemaDecoder(BiFunction<byte[], Boolean, String> converter, Time time) {
+    public SchemaDecoder(Function<byte[], String> converter, Time time) {
         this.converter = converter;
         this.time = time;
     }
@@ -59,15 +59,6 @@ public final class SchemaDecoder {
      * @param header the record header that names the schema in place of the data's first bytes; empty if there is none
      */
     public Decoded decode(byte[] header, byte[] data) {
-        return decode(header, data, false);
-    }
-
-    /** The same with all numbers as numbers, and without the names of types in Avro's unions. */
-    public Decoded decodeForFilter(byte[] header, byte[] data) {
-        return decode(header, data, true);
-    }
-
-    private Decoded decode(byte[] header, byte[] data, boolean isPlain) {
         SchemaId id = SchemaId.read(ByteBuffer.wrap(header.length == 0 ? data : header));
         if (converter == null || id == null) {
             return null;
@@ -80,7 +71,7 @@ public final class SchemaDecoder {
                     .put(header)
                     .put(data)
                     .array();
-            return new Decoded(id, converter.apply(bytes, isPlain), null);
+            return new Decoded(id, converter.apply(bytes), null);
         } catch (UncheckedIOException e) {
             silentUntilMs = time.milliseconds() + BACKOFF_MS;
             return new Decoded(id, null, e.getMessage());
@@ -94,29 +85,29 @@ public final class SchemaDecoder {
     }
 
     /** Loads the classes at the first call. */
-    private static final class LazyConverter implements BiFunction<byte[], Boolean, String> {
+    private static final class LazyConverter implements Function<byte[], String> {
         private final KafkaConfig config;
 
         @GuardedBy("this")
-        private BiFunction<byte[], Boolean, String> converter;
+        private Function<byte[], String> converter;
 
         LazyConverter(KafkaConfig config) {
             this.config = config;
         }
 
         @Override
-        public String apply(byte[] bytes, Boolean isPlain) {
-            return converter().apply(bytes, isPlain);
+        public String apply(byte[] bytes) {
+            return converter().apply(bytes);
         }
 
         @SuppressWarnings("unchecked")
-        private synchronized BiFunction<byte[], Boolean, String> converter() {
+        private synchronized Function<byte[], String> converter() {
             if (converter == null) {
                 try {
-                    converter = (BiFunction<byte[], Boolean, String>) SchemaLibraries.create(CONVERTER, config);
+                    converter = (Function<byte[], String>) SchemaLibraries.create(CONVERTER, config);
                 } catch (IllegalStateException e) {
                     // Another attempt for each message would flood the log.
-                    converter = (bytes, isPlain) -> {
+                    converter = bytes -> {
                         throw e;
                     };
                 }

@@ -68,7 +68,7 @@ public final class Filter {
         }
         RecordFields decoded = new RecordFields(partition, record, decoder);
         if (keyJson != null) {
-            DecodedField found = decoded.decodeKey(false);
+            DecodedField found = decoded.decodeKey();
             if (!keyJson.equals(found.json())) {
                 return found.isKnown() ? Outcome.NO_MATCH : Outcome.UNDECODABLE;
             }

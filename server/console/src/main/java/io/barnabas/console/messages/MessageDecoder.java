@@ -38,23 +38,23 @@ final class MessageDecoder {
     }
 
     DecodedField key(Message message) {
-        return key(message.key(), message.lastHeader(SchemaId.KEY_HEADER), false);
+        return key(message.key(), message.lastHeader(SchemaId.KEY_HEADER));
     }
 
-    DecodedField key(Field key, byte[] schemaHeader, boolean isForFilter) {
+    DecodedField key(Field key, byte[] schemaHeader) {
         return keyFormat == FieldFormat.AUTOMATIC && CoordinatorJson.decodes(topic)
                 ? CoordinatorJson.decode(topic, key, null)
-                : decode(keyFormat, key, schemaHeader, isForFilter);
+                : decode(keyFormat, key, schemaHeader);
     }
 
     DecodedField value(Message message) {
-        return value(message::key, message.value(), message.lastHeader(SchemaId.VALUE_HEADER), false);
+        return value(message::key, message.value(), message.lastHeader(SchemaId.VALUE_HEADER));
     }
 
-    DecodedField value(Supplier<Field> key, Field value, byte[] schemaHeader, boolean isForFilter) {
+    DecodedField value(Supplier<Field> key, Field value, byte[] schemaHeader) {
         return valueFormat == FieldFormat.AUTOMATIC && CoordinatorJson.decodes(topic)
                 ? CoordinatorJson.decode(topic, key.get(), value)
-                : decode(valueFormat, value, schemaHeader, isForFilter);
+                : decode(valueFormat, value, schemaHeader);
     }
 
     /** A header that names a schema has no data to decode. */
@@ -65,9 +65,9 @@ final class MessageDecoder {
                 header.value(), new byte[0], (namesSchema ? SchemaDecoder.NONE : schemas)::decode);
     }
 
-    private DecodedField decode(FieldFormat format, Field field, byte[] schemaHeader, boolean isForFilter) {
+    private DecodedField decode(FieldFormat format, Field field, byte[] schemaHeader) {
         return format.decode(field, schemaHeader, (header, data) -> {
-            Decoded decoded = isForFilter ? schemas.decodeForFilter(header, data) : schemas.decode(header, data);
+            Decoded decoded = schemas.decode(header, data);
             hasMissedRegistry |= decoded != null && decoded.json() == null && schemas.isRegistryDown();
             return decoded;
         });

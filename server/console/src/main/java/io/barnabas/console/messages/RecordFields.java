@@ -16,7 +16,7 @@ record RecordFields(int partition, BatchReader reader, MessageDecoder decoder) i
 
     @Override
     public Content key() {
-        return content(decodeKey(true));
+        return content(decodeKey());
     }
 
     @Override
@@ -24,17 +24,11 @@ record RecordFields(int partition, BatchReader reader, MessageDecoder decoder) i
         return reader.valueSize() > Message.MAX_WHOLE_FIELD_BYTES
                 ? null
                 : content(decoder.value(
-                        () -> Field.of(reader.key()),
-                        Field.of(reader.value()),
-                        lastHeader(SchemaId.VALUE_HEADER),
-                        true));
+                        () -> Field.of(reader.key()), Field.of(reader.value()), lastHeader(SchemaId.VALUE_HEADER)));
     }
 
-    DecodedField decodeKey(boolean isForFilter) {
-        return decoder.key(
-                Field.of(reader.key()).cut(Message.MAX_WHOLE_FIELD_BYTES),
-                lastHeader(SchemaId.KEY_HEADER),
-                isForFilter);
+    DecodedField decodeKey() {
+        return decoder.key(Field.of(reader.key()).cut(Message.MAX_WHOLE_FIELD_BYTES), lastHeader(SchemaId.KEY_HEADER));
     }
 
     private static Content content(DecodedField field) {

@@ -38,7 +38,7 @@ class SchemaDecoderTest {
 
     @Test
     void shouldDecodeOnlyWhatHasASchema() {
-        SchemaDecoder decoder = new SchemaDecoder((bytes, isPlain) -> "{}", time);
+        SchemaDecoder decoder = new SchemaDecoder(bytes -> "{}", time);
 
         assertEquals(new Decoded(SchemaId.of(258), "{}", null), decoder.decode(NO_HEADER, WITH_SCHEMA));
         assertNull(decoder.decode(NO_HEADER, new byte[] {0, 0, 0, 1}));
@@ -100,7 +100,7 @@ class SchemaDecoderTest {
     void shouldGoOnAfterDataThatDoesNotFit() {
         AtomicInteger calls = new AtomicInteger();
         SchemaDecoder decoder = new SchemaDecoder(
-                (bytes, isPlain) -> {
+                bytes -> {
                     calls.incrementAndGet();
                     throw new IllegalStateException("too short");
                 },
@@ -117,7 +117,7 @@ class SchemaDecoderTest {
         // Given
         AtomicInteger calls = new AtomicInteger();
         SchemaDecoder decoder = new SchemaDecoder(
-                (bytes, isPlain) -> {
+                bytes -> {
                     calls.incrementAndGet();
                     throw new UncheckedIOException("no answer", new IOException());
                 },

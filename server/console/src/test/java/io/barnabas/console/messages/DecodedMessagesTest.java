@@ -40,7 +40,7 @@ class DecodedMessagesTest {
     private final ManualTime time = new ManualTime();
     private final MessagesPage page = new MessagesPage(
             new MessageSearch(cluster.brokers, cluster.metadata::image, cluster.offsets, time),
-            new SchemaDecoder((bytes, isPlain) -> decode(bytes), time),
+            new SchemaDecoder(this::decode, time),
             cluster.offsets,
             cluster.metadata::image,
             1,

@@ -71,9 +71,9 @@ class FilteredSearchTest {
             1,
             new Templates());
 
-    private String decode(byte[] bytes, boolean isPlain) {
-        nowMs.addAndGet(isPlain ? decodingMs : 0);
-        return isPlain ? new String(bytes, UTF_8).substring(SCHEMA.length()) : "{}";
+    private String decode(byte[] bytes) {
+        nowMs.addAndGet(decodingMs);
+        return new String(bytes, UTF_8).substring(SCHEMA.length());
     }
 
     /** Appends one batch. */

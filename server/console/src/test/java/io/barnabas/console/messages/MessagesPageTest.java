@@ -181,7 +181,7 @@ class MessagesPageTest {
         String guid = "01" + "00".repeat(15) + "02";
         List<String> decoded = new ArrayList<>();
         page = page(new SchemaDecoder(
-                (bytes, isPlain) -> {
+                bytes -> {
                     decoded.add(HexFormat.of().formatHex(bytes));
                     return "{}";
                 },
@@ -207,7 +207,7 @@ class MessagesPageTest {
     void shouldFindMessagesAndSaySoWhileTheRegistryIsAway() {
         // Given
         page = page(new SchemaDecoder(
-                (bytes, isPlain) -> {
+                bytes -> {
                     throw new UncheckedIOException("the schema registry does not answer", new IOException());
                 },
                 Time.SYSTEM));
@@ -228,7 +228,7 @@ class MessagesPageTest {
         time.pass(1, TimeUnit.MINUTES);
         assertEquals(
                 "cut",
-                fields.text(fields.decoder().key(Message.Field.of(new byte[9]), new byte[0], false))
+                fields.text(fields.decoder().key(Message.Field.of(new byte[9]), new byte[0]))
                         .note());
     }
 

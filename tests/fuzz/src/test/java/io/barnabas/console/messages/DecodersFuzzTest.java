@@ -15,6 +15,7 @@ import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.RecordJson;
+import io.barnabas.schema.serde.RecordText;
 import io.barnabas.schema.serde.SchemaPrefix;
 import io.barnabas.tests.fuzz.Batches;
 import io.barnabas.tests.fuzz.Findings;
@@ -89,8 +90,11 @@ class DecodersFuzzTest {
         try {
             byte[] value = SchemaPrefix.prepend(
                     1, Arrays.copyOfRange(bytes, Math.min(valueAt + 1, bytes.length), bytes.length));
-            show(DECODERS.get(schema).apply(value, false).getBytes(StandardCharsets.UTF_8));
-            DECODERS.get(schema).apply(value, true);
+            show(DECODERS.get(schema).apply(value).getBytes(StandardCharsets.UTF_8));
+            // The form of the command-line tools, with the console's limits.
+            var text = RecordJson.class.getDeclaredField("text");
+            text.setAccessible(true);
+            ((RecordText) text.get(DECODERS.get(schema))).decode(value);
         } catch (RecordFormatException e) {
             // The page shows its message.
         }
