@@ -35,11 +35,9 @@ public interface SchemaEncoder {
      */
     boolean checkUnencrypted(String topic, boolean isKey, List<byte[]> examples);
 
-    /** Checks that data with its prefix fits a version of the topic's subject. Returns null if there is no such subject. */
-    Encoded check(String topic, boolean isKey, byte[] data);
-
-    /** Checks many keys or values like {@link #check}. The result may remember the registry's responses, and is not thread-safe. */
-    default Function<byte[], Encoded> checker(String topic, boolean isKey) {
-        return data -> check(topic, isKey, data);
-    }
+    /**
+     * Returns a check that data with its prefix fits a version of the topic's subject. The check returns null if there is no such subject.
+     * It remembers the registry's responses, and is not thread-safe.
+     */
+    Function<byte[], Encoded> checker(String topic, boolean isKey);
 }

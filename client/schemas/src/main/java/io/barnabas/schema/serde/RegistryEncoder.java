@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.barnabas.common.SchemaEncoder;
+import io.barnabas.common.SchemaEncoder.Encoded;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaId;
@@ -178,11 +179,6 @@ public final class RegistryEncoder implements SchemaEncoder {
         } catch (IOException e) {
             throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
         }
-    }
-
-    @Override
-    public Encoded check(String topic, boolean isKey, byte[] data) {
-        return checker(topic, isKey).apply(data);
     }
 
     @Override

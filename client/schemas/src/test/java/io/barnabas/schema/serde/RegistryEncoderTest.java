@@ -177,12 +177,13 @@ class RegistryEncoderTest {
     void shouldFindNoSchemaOnlyIfTheRegistrySaysSo() {
         registry.respond(LATEST, 404, "{\"error_code\": 40401}");
         assertNull(encode(null, "text"));
-        assertNull(encoder.check("orders", false, new byte[1]));
+        assertNull(encoder.checker("orders", false).apply(new byte[1]));
 
         for (int status : new int[] {401, 403, 404, 500}) {
             registry.respond(LATEST, status, "<html>");
             assertThrows(SchemaRegistryException.class, () -> encode(null, "text"));
-            assertThrows(SchemaRegistryException.class, () -> encoder.check("orders", false, new byte[1]));
+            assertThrows(SchemaRegistryException.class, () -> encoder.checker("orders", false)
+                    .apply(new byte[1]));
         }
         registry.close();
         assertThrows(SchemaRegistryException.class, () -> encode(null, "text"));
@@ -316,10 +317,12 @@ class RegistryEncoderTest {
         registry.respond(lookup, 200, "{\"version\": 1}");
         byte[] copy = HEX.parseHex("00000000070261");
 
-        assertEquals("\"a\"", encoder.check("orders", false, copy).json());
-        assertRefused("has no schema", () -> encoder.check("orders", false, HEX.parseHex("7b7d")));
-        assertThrows(RecordFormatException.class, () -> encoder.check("orders", false, HEX.parseHex("000000000708")));
+        assertEquals("\"a\"", encoder.checker("orders", false).apply(copy).json());
+        assertRefused("has no schema", () -> encoder.checker("orders", false).apply(HEX.parseHex("7b7d")));
+        assertThrows(RecordFormatException.class, () -> encoder.checker("orders", false)
+                .apply(HEX.parseHex("000000000708")));
         registry.respond(lookup, 404, "{\"error_code\": 40403}");
-        assertRefused("is not a version of", () -> encoder.check("orders", false, copy));
+        assertRefused(
+                "is not a version of", () -> encoder.checker("orders", false).apply(copy));
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.SchemaEncoder;
+import io.barnabas.common.SchemaEncoder.Encoded;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.IncrementalAlterConfigsRequestData;
@@ -37,6 +38,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -91,11 +93,11 @@ class PreviewsTest {
         }
 
         @Override
-        public Encoded check(String topic, boolean isKey, byte[] data) {
+        public Function<byte[], Encoded> checker(String topic, boolean isKey) {
             if (subjects.containsKey(topic + " " + isKey)) {
                 throw new IllegalStateException("It does not fit");
             }
-            return null;
+            return data -> null;
         }
     }
 
