@@ -22,6 +22,7 @@ public final class CommittedScan {
     private final String topic;
     private final Budget budget;
     private final BatchSearch batches;
+    private final MessageDecoder decoder;
     private final Tally tally = new Tally();
     /** The partitions in which the scan has reached an open transaction. */
     private final Set<Integer> blocked = new HashSet<>();
@@ -29,7 +30,7 @@ public final class CommittedScan {
     private long aborted;
     private long unstable;
 
-    /** A fetch has failed. The message is for the user. */
+    /** A leader or the schema registry has failed. The message is for the user. */
     public static final class FetchException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -44,6 +45,7 @@ public final class CommittedScan {
         this.topic = topic;
         this.budget = search.newBudget(Download.MAX_BYTES, maxMs);
         this.batches = new BatchSearch(filter, Message.MAX_WHOLE_FIELD_BYTES, budget);
+        this.decoder = filter.decoder();
     }
 
     /**
@@ -60,7 +62,12 @@ public final class CommittedScan {
             blocked.add(partition);
             return from;
         }
-        return search(partition, fetched, from, end, tally, found);
+        long next = search(partition, fetched, from, end, tally, found);
+        // Nobody could send the skipped messages later without sending the others again.
+        if (!decoder.problems().isEmpty()) {
+            throw new FetchException(decoder.problems().get(0));
+        }
+        return next;
     }
 
     /** Counts the matches from an open transaction on. The leader does not say which of them are committed. */

@@ -24,7 +24,10 @@ import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Templates;
 import io.barnabas.server.handler.Auditor;
+import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.security.AuthorizableRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +63,11 @@ class ReplayTest {
                     cluster.metadata::image,
                     Map::of,
                     null,
-                    SchemaDecoder.NONE,
+                    new SchemaDecoder(
+                            bytes -> {
+                                throw new UncheckedIOException(new IOException("down"));
+                            },
+                            cluster.time),
                     null)
             .get(Replay.PATH);
     /** The partition and the value of each acknowledged message. */
@@ -155,6 +162,13 @@ class ReplayTest {
         assertEquals(List.of("1:x1", "1:x2", "0:x3", "1:x4", "1:x5", "1:x6"), produced);
         assertShows(result, "Done. Sent 6 of 6 messages");
         assertFalse(result.contains(Replay.PATH), result);
+    }
+
+    @Test
+    void shouldSendNoPartOfASearchWhileTheRegistryIsDown() {
+        append(0, 0, "\0\0\0\0\1a", "1");
+
+        assertShows(preview("keyFormat=registry&key=a"), "not possible", "The schema registry does not answer");
     }
 
     @Test
