@@ -9,7 +9,7 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.xxhash.XXHashFactory;
 
 /** Writes one frame of independent 64 KiB blocks without checksums, as Kafka's producers do. */
-final class Lz4FrameOutput extends OutputStream {
+final class Lz4FrameOutput extends BlockOutput {
     /** The frame's flags: version 01, blocks independent, no checksums, no content size. */
     private static final byte FLG = 0x60;
     /** The frame's block descriptor: blocks of at most 64 KiB. */
@@ -19,10 +19,6 @@ final class Lz4FrameOutput extends OutputStream {
 
     private final OutputStream out;
     private final LZ4Compressor compressor;
-    private final byte[] pending = new byte[Lz4.BLOCK_SIZE];
-    private final byte[] compressed;
-    private int size;
-    private boolean closed;
 
     /**
      * Begins a frame and writes its header.
@@ -30,10 +26,10 @@ final class Lz4FrameOutput extends OutputStream {
      * @param wrongChecksum whether the checksum of the header covers the magic number, too, as in magic 0
      */
     Lz4FrameOutput(OutputStream out, int level, boolean wrongChecksum) throws IOException {
+        super(Lz4.BLOCK_SIZE);
         this.out = out;
         LZ4Factory factory = LZ4Factory.fastestInstance();
         this.compressor = level == Lz4.FAST ? factory.fastCompressor() : factory.highCompressor(level);
-        this.compressed = new byte[4 + compressor.maxCompressedLength(Lz4.BLOCK_SIZE)];
         byte[] header =
                 littleEndian(HEADER_SIZE).putInt(Lz4.MAGIC).put(FLG).put(BD).array();
         int from = wrongChecksum ? 0 : Integer.BYTES;
@@ -43,33 +39,8 @@ final class Lz4FrameOutput extends OutputStream {
     }
 
     @Override
-    public void write(int b) throws IOException {
-        if (size == pending.length) {
-            writeBlock();
-        }
-        pending[size++] = (byte) b;
-    }
-
-    @Override
-    public void write(byte[] source, int offset, int length) throws IOException {
-        int from = offset;
-        int left = length;
-        while (left > 0) {
-            if (size == pending.length) {
-                writeBlock();
-            }
-            int n = Math.min(left, pending.length - size);
-            System.arraycopy(source, from, pending, size, n);
-            size += n;
-            from += n;
-            left -= n;
-        }
-    }
-
-    private void writeBlock() throws IOException {
-        if (size == 0) {
-            return;
-        }
+    void writeBlock(byte[] pending, int size) throws IOException {
+        byte[] compressed = compressedBuffer(4 + compressor.maxCompressedLength(size));
         int length = compressor.compress(pending, 0, size, compressed, 4);
         ByteBuffer block = ByteBuffer.wrap(compressed).order(ByteOrder.LITTLE_ENDIAN);
         if (length < size) {
@@ -80,17 +51,12 @@ final class Lz4FrameOutput extends OutputStream {
             out.write(compressed, 0, 4);
             out.write(pending, 0, size);
         }
-        size = 0;
     }
 
     @Override
-    public void close() throws IOException {
-        if (!closed) {
-            closed = true;
-            writeBlock();
-            out.write(new byte[4]); // end mark
-            out.close();
-        }
+    void finish() throws IOException {
+        out.write(new byte[4]); // end mark
+        out.close();
     }
 
     private static ByteBuffer littleEndian(int capacity) {

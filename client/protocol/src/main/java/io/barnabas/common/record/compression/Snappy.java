@@ -15,6 +15,8 @@ public final class Snappy {
 
     public static OutputStream compress(OutputStream out) throws IOException {
         try {
+            // Loads the library here, and not in the middle of a write.
+            org.xerial.snappy.Snappy.maxCompressedLength(0);
             return new SnappyBlockOutput(out);
         } catch (LinkageError | SnappyError e) {
             throw NativeLibrary.SNAPPY.cannotLoad(e);
