@@ -166,6 +166,13 @@ public final class BatchCleaner {
     private Decision decide(RecordBatch batch) {
         Decision decision = new Decision();
         kept.clear();
+        BitSet newest = map.known().newestOf(batch);
+        if (newest != null) {
+            kept.or(newest);
+            decision.records = batch.count();
+            decision.keptRecords = newest.cardinality();
+            return decision;
+        }
         KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
             ByteBuffer key = keys.take();
             if (batch.isControlBatch() || shouldRetain(batch, offset, hasKey ? key : null, hasValue)) {

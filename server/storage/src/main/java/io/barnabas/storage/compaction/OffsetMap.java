@@ -19,12 +19,15 @@ public final class OffsetMap {
     private static final int MIN_PIECE_SLOTS = 1024;
     private static final int FIRST_SLOTS = 16;
     private static final long NONE = -1L;
+    /** Limits the {@link KnownRecords} to a byte for each entry, or two with the spare room of a BitSet. */
+    private static final int KNOWN_OFFSETS_PER_ENTRY = 4;
 
     private final KeyHash hash;
     private final int slotsPerPiece;
     private final int maxEntries;
     private final long[][] pieces;
     private final int[] sizes;
+    private KnownRecords known;
     private int size;
     private long latestOffset = NONE;
 
@@ -49,6 +52,15 @@ public final class OffsetMap {
         maxEntries = (int) Math.min((long) slotsPerPiece * count, (long) (slots * loadFactor));
         pieces = new long[count][];
         sizes = new int[count];
+        known = newKnownRecords();
+    }
+
+    private KnownRecords newKnownRecords() {
+        return new KnownRecords((int) Math.min(Integer.MAX_VALUE, (long) KNOWN_OFFSETS_PER_ENTRY * maxEntries));
+    }
+
+    KnownRecords known() {
+        return known;
     }
 
     /**
@@ -71,6 +83,8 @@ public final class OffsetMap {
             slots[at + 1] = hash.high();
             sizes[piece]++;
             size++;
+        } else {
+            known.onReplaced(slots[at + 2]);
         }
         slots[at + 2] = offset;
         updateLatestOffset(offset);
@@ -113,7 +127,7 @@ public final class OffsetMap {
         return (double) size / ((long) slotsPerPiece * pieces.length);
     }
 
-    /** The memory in use, in bytes. */
+    /** The memory of the entries, in bytes. */
     public long memoryBytes() {
         long longs = 0;
         for (long[] piece : pieces) {
@@ -126,6 +140,7 @@ public final class OffsetMap {
     public void clear() {
         Arrays.fill(pieces, null);
         Arrays.fill(sizes, 0);
+        known = newKnownRecords();
         size = 0;
         latestOffset = NONE;
     }

@@ -59,9 +59,21 @@ public final class OffsetMapBuilder {
     }
 
     private boolean addKeys(RecordBatch batch) {
+        long lastOffset = batch.lastOffset();
         return KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
             ByteBuffer key = keys.take();
-            return !hasKey || offset < startOffset || map.put(key, offset);
+            if (!hasKey || offset < startOffset) {
+                return true;
+            }
+            if (offset <= map.latestOffset() || offset > lastOffset) {
+                // Apache Kafka accepts any offsets in an uncompressed batch. They do not identify the records then.
+                map.known().disable();
+            }
+            boolean fits = map.put(key, offset);
+            if (fits && hasValue) {
+                map.known().onValue(offset);
+            }
+            return fits;
         });
     }
 }
