@@ -13,6 +13,7 @@ public final class OffsetMap {
     public static final int BYTES_PER_ENTRY = 24;
 
     private static final int LONGS_PER_ENTRY = 3;
+    private static final int LONGS_PER_CACHE_LINE = 8;
     /** The number of pieces of a large map. It grows one piece at a time, so at most one piece is in memory twice. */
     private static final int PIECES = 64;
 
@@ -30,6 +31,10 @@ public final class OffsetMap {
     private KnownRecords known;
     private int size;
     private long latestOffset = NONE;
+
+    /** Keeps the compiler from removing the reads of {@link #prefetch}. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetched;
 
     /**
      * Creates an empty map.
@@ -63,24 +68,40 @@ public final class OffsetMap {
         return known;
     }
 
+    /** Hashes a key. The result is valid until the next call of this method or {@link #get}. */
+    KeyHash hash(ByteBuffer key) {
+        hash.hash(key);
+        return hash;
+    }
+
+    /** Loads the first slots for these hashes into the processor's cache. No branch depends on the reads, so their misses overlap. */
+    void prefetch(long[] lows, long[] highs, int count) {
+        for (int i = 0; i < count; i++) {
+            long[] slots = pieces[piece(highs[i])];
+            if (slots != null) {
+                int at = firstSlot(slots, lows[i]);
+                prefetched += slots[at] + slots[Math.min(at + LONGS_PER_CACHE_LINE, slots.length - 1)];
+            }
+        }
+    }
+
     /**
-     * Stores the offset of a key, replacing the previous one.
+     * Stores the offset of the key with this {@link #hash}, replacing the previous one.
      *
      * @return false when there is no room for another key; nothing is stored then
      */
-    public boolean put(ByteBuffer key, long offset) {
-        hash.hash(key);
-        int piece = piece();
+    boolean put(long low, long high, long offset) {
+        int piece = piece(high);
         long[] slots = pieces[piece];
-        int at = slots == null ? -1 : find(slots, hash.low(), hash.high());
+        int at = slots == null ? -1 : find(slots, low, high);
         if (at < 0 || slots[at + 2] == NONE) {
             if (size >= maxEntries || sizes[piece] >= slotsPerPiece) {
                 return false;
             }
             slots = withRoom(piece);
-            at = find(slots, hash.low(), hash.high());
-            slots[at] = hash.low();
-            slots[at + 1] = hash.high();
+            at = find(slots, low, high);
+            slots[at] = low;
+            slots[at + 1] = high;
             sizes[piece]++;
             size++;
         } else {
@@ -94,7 +115,7 @@ public final class OffsetMap {
     /** The offset stored last for a key, or -1. */
     public long get(ByteBuffer key) {
         hash.hash(key);
-        long[] slots = pieces[piece()];
+        long[] slots = pieces[piece(hash.high())];
         if (slots == null) {
             return NONE;
         }
@@ -145,14 +166,17 @@ public final class OffsetMap {
         latestOffset = NONE;
     }
 
-    private int piece() {
-        return pieces.length == 1 ? 0 : (int) (hash.high() & (PIECES - 1));
+    private int piece(long high) {
+        return pieces.length == 1 ? 0 : (int) (high & (PIECES - 1));
+    }
+
+    private static int firstSlot(long[] slots, long low) {
+        return (int) Math.multiplyHigh(low >>> 1, 2L * (slots.length / LONGS_PER_ENTRY)) * LONGS_PER_ENTRY;
     }
 
     /** Returns the index of the hash's slot, or of the free slot for it; -1 if it is absent and every slot is taken. */
     private static int find(long[] slots, long low, long high) {
-        int count = slots.length / LONGS_PER_ENTRY;
-        int start = (int) Math.multiplyHigh(low >>> 1, 2L * count) * LONGS_PER_ENTRY;
+        int start = firstSlot(slots, low);
         int at = start;
         do {
             if (slots[at + 2] == NONE || slots[at] == low && slots[at + 1] == high) {

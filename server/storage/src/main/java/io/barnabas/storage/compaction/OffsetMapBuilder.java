@@ -10,12 +10,20 @@ import java.nio.ByteBuffer;
  * markers. It stops when the map is full. The cleaning ends there, and the next one continues.
  */
 public final class OffsetMapBuilder {
+    /** The keys that are stored together. In a large map, each key would otherwise wait for a cache miss of its own. */
+    private static final int GROUP_KEYS = 64;
+
     private final OffsetMap map;
     private final long startOffset;
     private final CleanedTransactions transactions;
     private final CleanerStats stats;
     private final BufferSupplier buffers;
     private final MapKey keys = new MapKey();
+    private final long[] lows = new long[GROUP_KEYS];
+    private final long[] highs = new long[GROUP_KEYS];
+    private final long[] offsets = new long[GROUP_KEYS];
+    private final boolean[] hasValues = new boolean[GROUP_KEYS];
+    private int grouped;
 
     /**
      * Creates a builder that fills this map.
@@ -60,20 +68,39 @@ public final class OffsetMapBuilder {
 
     private boolean addKeys(RecordBatch batch) {
         long lastOffset = batch.lastOffset();
-        return KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
+        boolean fits = KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
             ByteBuffer key = keys.take();
             if (!hasKey || offset < startOffset) {
                 return true;
             }
+            KeyHash hash = map.hash(key);
+            lows[grouped] = hash.low();
+            highs[grouped] = hash.high();
+            offsets[grouped] = offset;
+            hasValues[grouped] = hasValue;
+            return ++grouped < GROUP_KEYS || putGroup(lastOffset);
+        });
+        return fits && putGroup(lastOffset);
+    }
+
+    /** Stores the collected keys of the batch with this last offset, and returns false at the first that does not fit. */
+    private boolean putGroup(long lastOffset) {
+        int count = grouped;
+        grouped = 0;
+        map.prefetch(lows, highs, count);
+        for (int i = 0; i < count; i++) {
+            long offset = offsets[i];
             if (offset <= map.latestOffset() || offset > lastOffset) {
                 // Apache Kafka accepts any offsets in an uncompressed batch. They do not identify the records then.
                 map.known().disable();
             }
-            boolean fits = map.put(key, offset);
-            if (fits && hasValue) {
+            if (!map.put(lows[i], highs[i], offset)) {
+                return false;
+            }
+            if (hasValues[i]) {
                 map.known().onValue(offset);
             }
-            return fits;
-        });
+        }
+        return true;
     }
 }

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,24 @@ class BatchCleanerTest {
         assertSame(last, log.batches.get(2), "nothing of it went, so it is not written anew");
         assertEquals(7, log.stats.messagesRead());
         assertEquals(5, log.stats.messagesWritten());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"63, 126", "64, 128", "65, 130", "99, 198", "100, 200"})
+    void shouldCleanALongBatchUpToTheFirstKeyThatDoesNotFit(int room, long expectedEnd) {
+        // Given each key twice in a row
+        log.append(IntStream.range(0, 200).mapToObj(i -> i / 2 + "=v").toArray(String[]::new));
+        List<String> expected = IntStream.range(0, 200)
+                .filter(i -> i % 2 == 1 || i >= expectedEnd)
+                .mapToObj(log.records()::get)
+                .toList();
+
+        // When
+        long end = log.clean(0, log.end, new OffsetMap((long) room * OffsetMap.BYTES_PER_ENTRY, 1, 3, 4), NOW);
+
+        // Then
+        assertEquals(expectedEnd, end);
+        assertEquals(expected, log.records());
     }
 
     @ParameterizedTest

@@ -18,6 +18,11 @@ class OffsetMapTest {
         return ByteBuffer.wrap(key.toString().getBytes(StandardCharsets.UTF_8));
     }
 
+    private static boolean put(OffsetMap map, ByteBuffer key, long offset) {
+        KeyHash hash = map.hash(key);
+        return map.put(hash.low(), hash.high(), offset);
+    }
+
     @Test
     void hashIsSipHashOf128Bits() {
         // From the vectors that come with the authors' reference implementation: the key is 00 01 .. 0f.
@@ -47,7 +52,7 @@ class OffsetMapTest {
         Map<Integer, Long> model = new HashMap<>();
         for (long offset = 0; offset < 400_000; offset++) {
             int key = random.nextInt(120_000);
-            assertTrue(map.put(key(key), offset), () -> "seed " + seed);
+            assertTrue(put(map, key(key), offset), () -> "seed " + seed);
             model.put(key, offset);
         }
         assertEquals(model.size(), map.size());
@@ -68,11 +73,11 @@ class OffsetMapTest {
         OffsetMap map = new OffsetMap(100 * OffsetMap.BYTES_PER_ENTRY, 0.5, 1, 2);
         assertEquals(50, map.maxEntries());
         for (int i = 0; i < 50; i++) {
-            assertTrue(map.put(key(i), i));
+            assertTrue(put(map, key(i), i));
         }
-        assertFalse(map.put(key(50), 50));
+        assertFalse(put(map, key(50), 50));
         assertEquals(49, map.latestOffset());
-        assertTrue(map.put(key(7), 51));
+        assertTrue(put(map, key(7), 51));
         assertEquals(51, map.get(key(7)));
         assertEquals(0.5, map.utilization());
     }
@@ -81,9 +86,9 @@ class OffsetMapTest {
     void fillsToTheLastSlot() {
         OffsetMap map = new OffsetMap(16 * OffsetMap.BYTES_PER_ENTRY, 1.0, 1, 2);
         for (int i = 0; i < 16; i++) {
-            assertTrue(map.put(key(i), i));
+            assertTrue(put(map, key(i), i));
         }
-        assertFalse(map.put(key("one more"), 99));
+        assertFalse(put(map, key("one more"), 99));
         assertEquals(-1, map.get(key("one more")));
         assertEquals(3, map.get(key(3)));
     }
@@ -92,7 +97,7 @@ class OffsetMapTest {
     void fillsALargeMapUpToItsLoadFactor() {
         OffsetMap map = new OffsetMap(3_000_000, 0.9, 11, 12);
         int put = 0;
-        while (map.put(key(put), put)) {
+        while (put(map, key(put), put)) {
             put++;
         }
         assertTrue(put > map.maxEntries() * 0.97, "the pieces fill evenly: " + put + " of " + map.maxEntries());

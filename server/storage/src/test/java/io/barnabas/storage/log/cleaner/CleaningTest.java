@@ -15,8 +15,11 @@ import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.common.record.compression.BufferSupplier;
+import io.barnabas.storage.compaction.CleanedTransactions;
+import io.barnabas.storage.compaction.CleanerStats;
 import io.barnabas.storage.compaction.CleaningRun;
 import io.barnabas.storage.compaction.OffsetMap;
+import io.barnabas.storage.compaction.OffsetMapBuilder;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.LogFixture;
@@ -173,7 +176,10 @@ class CleaningTest {
     void shouldIgnoreWhatAnAbortedCleaningHasLeftInTheMap() throws IOException {
         // Given a key of the clean part, with an offset from another log
         keyed.appendSegments("a", "b", "c");
-        map.put(UTF_8.encode("a"), 1);
+        RecordBatchBuilder other = new RecordBatchBuilder(Compression.NONE).baseOffset(1);
+        other.append(0, "a".getBytes(UTF_8), new byte[1]);
+        new OffsetMapBuilder(map, 0, new CleanedTransactions(), new CleanerStats(), BufferSupplier.NO_CACHING)
+                .add(other.build().firstBatch());
 
         // When
         clean(1);
