@@ -18,14 +18,14 @@ ASSIGNMENT = "1:2:3,2:3:1,3:1:2,1:3:2,2:1:3,3:2:1"
 class Cluster:
     """Three brokers of one product; looks like one Product to the loads, with the brokers' consumption summed."""
 
-    def __init__(self, name, work, make, zookeeper):
+    def __init__(self, name, work, make, zookeeper, settings_of=lambda member: ""):
         self.name = name
         self.zookeeper = zookeeper
         self.client_settings = {}
         self.work = work
         self.members = {number: make(f"{name}-{number}", work) for number in range(1, SIZE + 1)}
         for number, member in self.members.items():
-            member.write_properties(zookeeper, chroot=f"{name}-cluster", extra=f"broker.id={number}\n{SETTINGS}")
+            member.write_properties(zookeeper, chroot=f"{name}-cluster", extra=f"broker.id={number}\n{SETTINGS}{settings_of(member)}")
 
     @property
     def broker(self):

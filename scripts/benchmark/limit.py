@@ -7,7 +7,6 @@ Producing has no such limit here: in a virtual machine, the first use of a page 
 
 import os
 import random
-import shutil
 import socket
 import struct
 import subprocess
@@ -59,6 +58,16 @@ def record_batch(records):
     return struct.pack(">qi", 0, len(counted)) + counted
 
 
+def equal_batches(records, volume_bytes):
+    batch = record_batch(records)
+    return [batch] * max(1, volume_bytes // len(batch))
+
+
+def records_of(batch):
+    """The count is the last field of a batch's header."""
+    return struct.unpack_from(">i", batch, 57)[0]
+
+
 def request(api_key, version, body):
     header = struct.pack(">hhih", api_key, version, 0, -1)
     return struct.pack(">i", len(header) + len(body)) + header + body
@@ -75,19 +84,18 @@ class Produce:
     mode = "produce"
     in_flight = PRODUCE_IN_FLIGHT
 
-    def __init__(self, topic, records, volume_bytes):
-        batch = record_batch(records)
+    def __init__(self, topic, batches):
         self.topic = topic
-        self.records = records
-        self.batch_bytes = len(batch)
+        self.records = records_of(batches[0])
+        self.batch_bytes = len(batches[0])
         self.requests = [request(0, 7, struct.pack(">hhi", -1, -1, 30_000) + partition_0_of(topic)
-                                 + struct.pack(">i", len(batch)) + batch)] * max(1, volume_bytes // len(batch))
+                                 + struct.pack(">i", len(batch)) + batch) for batch in batches]
         self.error_position = 8 + len(partition_0_of(topic))
         self.response_bytes = self.error_position + struct.calcsize(">hqqqi")
 
 
 class Consume:
-    """Fetch requests of version 11 without a session, for the batches of one round of a Produce."""
+    """Fetch requests of version 11 without a session, for the equal batches of one round of a Produce."""
 
     mode = "consume"
     in_flight = 1
@@ -155,11 +163,8 @@ def limit_cpu_seconds(program, file, load):
 
 
 def run(bench):
-    if not shutil.which("cc"):
-        raise loads.Skipped("its loads, because there is no C compiler cc on the PATH")
-    program = bench.work / "limit"
-    loads.timed(["cc", "-O2", "-o", program, loads.HERE / "limit.c"])
-    written = Produce("limit", RECORDS_OF_16_KIB, bench.options.megabytes * 1_000_000)
+    program = loads.compile_c(bench.work, "limit")
+    written = Produce("limit", equal_batches(RECORDS_OF_16_KIB, bench.options.megabytes * 1_000_000))
     file = bench.work / "batches"
     with open(file, "wb") as batches:
         batches.writelines(written.requests)
@@ -175,7 +180,7 @@ def run(bench):
 
 def warm_up(product):
     """Many small requests, because a round has too few large ones to make the JVM compile their code."""
-    written = Produce("limit-warm-up", 1, WARM_UP_REQUESTS * RECORD_BYTES)
+    written = Produce("limit-warm-up", equal_batches(1, WARM_UP_REQUESTS * RECORD_BYTES))
     loads.create_topic(product, written.topic, 1)
     # Each fetch has more than 64 KiB, so it goes out by sendfile like the measured ones.
     for load in written, Consume(written, BATCHES_PER_FETCH, passes=BATCHES_PER_FETCH):

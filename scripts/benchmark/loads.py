@@ -5,6 +5,7 @@ import contextlib
 import mmap
 import os
 import re
+import shutil
 import subprocess
 import time
 from pathlib import Path
@@ -26,6 +27,13 @@ def timed(command):
     if done.returncode != 0:
         raise RuntimeError(f"{command[0]} ... exited with {done.returncode}: {done.stdout[-400:]} {done.stderr[-400:]}")
     return seconds, done.stdout
+
+
+def compile_c(folder, name):
+    if not shutil.which("cc"):
+        raise Skipped("its loads, because there is no C compiler cc on the PATH")
+    timed(["cc", "-O2", "-o", folder / name, HERE / f"{name}.c"])
+    return folder / name
 
 
 def start(product):

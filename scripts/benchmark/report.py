@@ -16,7 +16,7 @@ DETAILS = "docs/benchmarks.md"
 DOCUMENTS = ("README.md", "docs/performance.md", DETAILS)
 REGION = re.compile(r"(<!-- bench:(\S+) -->\n).*?(<!-- /bench:\2 -->)", re.DOTALL)
 # These figures describe the measurement and not a product.
-NO_WINNER = ("the limit's CPU s per GB", "records of the warm-up", "standbys that were ready")
+NO_WINNER = ("the limit's CPU s per GB", "records of the warm-up", "standbys that were ready", "the codec alone", "TCP alone, MB per second")
 DISTURBED = "(*) Other processes used more than a tenth of the machine during this measurement."
 CHARTS = {"bench-summary.svg": ("Time and memory: shorter is better", SUMMARY),
           "bench-throughput.svg": ("Records per second: longer is better", THROUGHPUT)}

@@ -169,6 +169,7 @@ class Product:
         # Only our broker gets the optional jars.
         self.optional_jars = []
         self.plugin_jars = []
+        self.extra_env = {}
 
     def write_properties(self, zookeeper, chroot=None, extra=""):
         shipped = (self.home / "config" / "server.properties").read_text()
@@ -202,7 +203,8 @@ class Product:
         shutil.rmtree(self.work / "data", ignore_errors=True)
 
     def env(self):
-        return {"LOG_DIR": str(self.work / "logs"), "CLASSPATH": ":".join(map(str, self.optional_jars + self.plugin_jars))}
+        return {"LOG_DIR": str(self.work / "logs"), "CLASSPATH": ":".join(map(str, self.optional_jars + self.plugin_jars)),
+                **self.extra_env}
 
     def topics_command(self, *arguments):
         return [*self.tool_command("kafka-topics", "org.apache.kafka.tools.TopicCommand"), "--bootstrap-server",

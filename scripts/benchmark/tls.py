@@ -18,7 +18,8 @@ class TlsListener:
         self.name = product.name
         self.product = product
         self.port = free_port()
-        self.key_store = key_store
+        self.broker_settings = (f"listeners=PLAINTEXT://{product.bootstrap},SSL://{self.bootstrap}\n"
+                                f"ssl.keystore.location={key_store}\nssl.keystore.type=PKCS12\nssl.keystore.password={PASSWORD}\n")
         self.client_settings = {"security.protocol": "SSL", "ssl.truststore.location": key_store,
                                 "ssl.truststore.type": "PKCS12", "ssl.truststore.password": PASSWORD}
 
@@ -32,9 +33,7 @@ class TlsListener:
 
     def start(self, zookeeper, optional_jars):
         self.product.optional_jars = optional_jars
-        self.product.write_properties(zookeeper, extra=(
-            f"listeners=PLAINTEXT://127.0.0.1:{self.product.port},SSL://{self.bootstrap}\n"
-            f"ssl.keystore.location={self.key_store}\nssl.keystore.type=PKCS12\nssl.keystore.password={PASSWORD}\n"))
+        self.product.write_properties(zookeeper, extra=self.broker_settings)
         self.product.start()
 
 
