@@ -27,6 +27,7 @@ public final class CommittedScan {
     /** The partitions in which the scan has reached an open transaction. */
     private final Set<Integer> blocked = new HashSet<>();
 
+    private final List<String> gaps = new ArrayList<>();
     private long aborted;
     private long unstable;
 
@@ -96,7 +97,11 @@ public final class CommittedScan {
 
     private long search(int partition, Fetched fetched, long from, long to, Tally counts, Predicate<Message> found) {
         if (fetched.records().firstBatch() == null) {
-            return search.mayBeRemote(topic, partition, from) ? from : to;
+            if (search.mayBeRemote(topic, partition, from)) {
+                return from;
+            }
+            gaps.add("offsets " + from + " to " + (to - 1) + " of partition " + partition);
+            return to;
         }
         Queue<AbortedTransaction> ahead =
                 new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
@@ -146,6 +151,10 @@ public final class CommittedScan {
         }
         if (!tally.skipped().isEmpty()) {
             texts.add("Left out, because the filter skipped them: " + String.join(", ", tally.skipped()) + ".");
+        }
+        if (!gaps.isEmpty()) {
+            texts.add("The leaders returned nothing for " + String.join(", ", gaps)
+                    + ". Unless compaction has removed these messages, reload this page.");
         }
         return texts;
     }

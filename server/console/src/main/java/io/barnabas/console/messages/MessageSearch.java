@@ -236,6 +236,14 @@ public final class MessageSearch {
     }
 
     Fetched fetch(String topic, int partition, long offset, int maxBytes, boolean readCommitted) {
+        Fetched first = fetchOnce(topic, partition, offset, maxBytes, readCommitted);
+        // Callers take an empty part for the end of the partition, but a leader waits only once for its disk.
+        boolean isEmpty =
+                first != null && first.error() == Errors.NONE && first.records().firstBatch() == null;
+        return isEmpty ? fetchOnce(topic, partition, offset, maxBytes, readCommitted) : first;
+    }
+
+    private Fetched fetchOnce(String topic, int partition, long offset, int maxBytes, boolean readCommitted) {
         Map<Integer, Fetched> parts = BrokerClient.await(
                 fetch(leader(topic, partition), topic, List.of(part(partition, offset, maxBytes)), readCommitted));
         return parts == null ? null : parts.get(partition);

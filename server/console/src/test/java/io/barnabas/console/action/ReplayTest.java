@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.message.FetchRequestData;
+import io.barnabas.common.message.FetchResponseData;
+import io.barnabas.common.message.FetchResponseData.FetchableTopicResponse;
+import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.message.ProduceResponseData.PartitionProduceResponse;
@@ -162,6 +166,29 @@ class ReplayTest {
         assertEquals(List.of("1:x1", "1:x2", "0:x3", "1:x4", "1:x5", "1:x6"), produced);
         assertShows(result, "Done. Sent 6 of 6 messages");
         assertFalse(result.contains(Replay.PATH), result);
+    }
+
+    @Test
+    void shouldSkipNothingAfterOneEmptyResponse() {
+        append(0, 0, null, "cold");
+        logs.makeCold(0);
+
+        String preview = preview("");
+        logs.makeCold(0);
+        confirm(preview);
+
+        assertEquals(List.of("0:cold"), produced);
+    }
+
+    @Test
+    void shouldNameTheOffsetsForWhichTheLeaderReturnsNothing() {
+        append(0, 5, null, "a", "b");
+        var empty = new FetchableTopicResponse()
+                .setPartitions(
+                        List.of(new PartitionData().setLastStableOffset(7).setRecords(MemoryRecords.EMPTY)));
+        cluster.sendResponse(FetchRequestData.class, request -> new FetchResponseData().setResponses(List.of(empty)));
+
+        assertShows(preview(""), "returned nothing for offsets 5 to 6 of partition 0");
     }
 
     @Test

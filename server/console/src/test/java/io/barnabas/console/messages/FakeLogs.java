@@ -44,7 +44,7 @@ public final class FakeLogs {
     }
 
     /** The next fetch of this partition gets no records for it, as if they were being read from the disk. */
-    void makeCold(int partition) {
+    public void makeCold(int partition) {
         coldPartition = partition;
     }
 
