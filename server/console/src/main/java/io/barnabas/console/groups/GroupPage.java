@@ -273,7 +273,7 @@ public final class GroupPage implements Page {
                 members.size() < group.members().size()
                         ? "The members are hidden, because they read a topic that you may not describe."
                         : explanation(group.state()),
-                Lag.of(group, counted),
+                Lag.of(group.state(), counted),
                 withoutCommit(counted),
                 Lag.time(counted, lagsMs).text(),
                 graphs.apply(id),

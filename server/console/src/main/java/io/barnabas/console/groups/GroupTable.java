@@ -25,6 +25,9 @@ public final class GroupTable {
     /** The most groups whose members and offsets one page reads, in order to sort them. */
     static final int MAX_SORTED = 5_000;
 
+    /** The most groups that are described at once. Clients choose their members' metadata, which can have a megabyte for each group. */
+    private static final int MAX_DESCRIBED = 25;
+
     private final ClusterGroups groups;
     private final PartitionOffsets offsets;
 
@@ -38,6 +41,16 @@ public final class GroupTable {
      * @param problems why groups can be missing, one sentence each
      */
     public record Readers(List<Row> rows, List<String> problems) {}
+
+    /** The part of a description that a row needs. */
+    private record Summary(boolean exists, String state, int members) {}
+
+    /** @param committed has only groups that are described */
+    private record Details(Map<String, Summary> described, Map<String, List<GroupOffset>> committed) {
+        Lag lag(String id) {
+            return Lag.of(described.get(id).state(), committed.get(id));
+        }
+    }
 
     public GroupTable(ClusterGroups groups, PartitionOffsets offsets) {
         this.groups = groups;
@@ -62,7 +75,7 @@ public final class GroupTable {
         }
         Map<String, ListedGroup> byId = new HashMap<>();
         listed.forEach(group -> byId.put(group.groupId(), group));
-        Slice<ListedGroup> part = Slice.of(by.sort(rows(listed, Map.of(), Map.of())), from, address)
+        Slice<ListedGroup> part = Slice.of(by.sort(rows(listed, new Details(Map.of(), Map.of()))), from, address)
                 .map(row -> byId.get(row.id()));
         return new Slice<>(rows(part.rows(), user), part.range(), part.previous(), part.next());
     }
@@ -74,16 +87,13 @@ public final class GroupTable {
     /** One row for each group, with its lag in the topics that the user may describe. */
     private List<Row> rows(List<ListedGroup> listed, User user) {
         List<ListedGroup> first = listed.subList(0, Math.min(listed.size(), MAX_SORTED));
-        Map<String, GroupDescription> described = groups.describe(ids(visible(first, user)));
-        return rows(listed, described, committed(described, user::maySeeTopic));
+        return rows(listed, read(ids(visible(first, user)), user::maySeeTopic));
     }
 
     /** The lag of groups in all their topics. Groups whose coordinator does not answer are left out. */
     public Map<String, Lag> lags(Collection<String> ids) {
-        Map<String, GroupDescription> described = groups.describe(ids);
-        Map<String, Lag> lags = new HashMap<>();
-        committed(described, topic -> true).forEach((id, all) -> lags.put(id, Lag.of(described.get(id), all)));
-        return lags;
+        Details details = read(List.copyOf(ids), topic -> true);
+        return details.committed().keySet().stream().collect(Collectors.toMap(id -> id, details::lag));
     }
 
     /** The groups that the user may describe, and that have offsets in the topic or a member that consumes it. */
@@ -91,8 +101,8 @@ public final class GroupTable {
         ClusterGroups.Listing listing = groups.list();
         List<ListedGroup> visible = visible(listing.groups(), user);
         List<ListedGroup> asked = visible.subList(0, Math.min(visible.size(), MAX_REQUESTED));
-        Map<String, GroupDescription> described = groups.describe(ids(asked));
-        Map<String, List<GroupOffset>> committed = committed(described, topic::equals);
+        Details details = read(ids(asked), topic::equals);
+        Map<String, List<GroupOffset>> committed = details.committed();
         List<ListedGroup> readers = asked.stream()
                 .filter(group ->
                         !committed.getOrDefault(group.groupId(), List.of()).isEmpty())
@@ -102,7 +112,7 @@ public final class GroupTable {
             problems.add("Some groups can be missing, because only " + Format.count(committed.size()) + " of "
                     + Format.count(visible.size()) + " were searched.");
         }
-        return new Readers(rows(readers, described, committed), problems);
+        return new Readers(rows(readers, details), problems);
     }
 
     private static List<ListedGroup> visible(List<ListedGroup> listed, User user) {
@@ -116,40 +126,52 @@ public final class GroupTable {
     }
 
     /** The offsets of groups with their lag, in the topics that exist and count. */
-    private Map<String, List<GroupOffset>> committed(
-            Map<String, GroupDescription> described, Predicate<String> counts) {
+    private Details read(List<String> ids, Predicate<String> counts) {
         Map<String, Boolean> topics = new HashMap<>();
-        Predicate<String> isCounted = topic -> topics.computeIfAbsent(topic, counts::test);
+        // An assignment can have any names, so only those of existing topics are kept.
+        Predicate<String> isCounted =
+                topic -> groups.partitionCount(topic) > 0 && topics.computeIfAbsent(topic, counts::test);
         MissingCommits missing = groups.missingCommits();
-        Map<String, List<GroupOffset>> committed = groups.committed(described.keySet());
-        committed.replaceAll((id, all) -> missing.addTo(
-                all.stream()
-                        .filter(offset -> groups.exists(offset.partition())
-                                && isCounted.test(offset.partition().topic()))
-                        .toList(),
-                described.get(id).topics().filter(isCounted)));
+        Map<String, List<GroupOffset>> committed = groups.committed(ids);
+        committed.replaceAll((id, all) -> all.stream()
+                .filter(offset -> groups.exists(offset.partition())
+                        && isCounted.test(offset.partition().topic()))
+                .toList());
+        Map<String, Summary> described = new HashMap<>();
+        for (int from = 0; from < ids.size(); from += MAX_DESCRIBED) {
+            groups.describe(ids.subList(from, Math.min(ids.size(), from + MAX_DESCRIBED)))
+                    .forEach((id, group) -> {
+                        described.put(
+                                id,
+                                new Summary(
+                                        group.exists(),
+                                        group.state(),
+                                        group.members().size()));
+                        committed.computeIfPresent(
+                                id,
+                                (same, all) -> missing.addTo(all, group.topics().filter(isCounted)));
+                    });
+        }
+        committed.keySet().retainAll(described.keySet());
         UnaryOperator<List<GroupOffset>> withLag = GroupOffset.measure(committed.values(), offsets::find);
         committed.replaceAll((id, all) -> withLag.apply(all));
-        return committed;
+        return new Details(described, committed);
     }
 
-    private List<Row> rows(
-            List<ListedGroup> listed,
-            Map<String, GroupDescription> described,
-            Map<String, List<GroupOffset>> committed) {
-        Map<GroupOffset, Long> lagsMs = groups.timeLagsMs(committed.values());
+    private List<Row> rows(List<ListedGroup> listed, Details details) {
+        Map<GroupOffset, Long> lagsMs = groups.timeLagsMs(details.committed().values());
         List<Row> rows = new ArrayList<>();
         for (ListedGroup group : listed) {
-            GroupDescription now = described.get(group.groupId());
-            List<GroupOffset> read = committed.get(group.groupId());
+            Summary now = details.described().get(group.groupId());
+            List<GroupOffset> read = details.committed().get(group.groupId());
             rows.add(new Row(
                     group.groupId(),
                     GroupPage.address(group.groupId()),
                     // Older brokers have only one type, and do not name it.
                     group.groupType().isEmpty() ? GroupDescription.CLASSIC : group.groupType(),
                     now == null || !now.exists() ? group.groupState() : now.state(),
-                    now == null || !now.exists() ? null : now.members().size(),
-                    read == null ? Lag.UNKNOWN : Lag.of(now, read),
+                    now == null || !now.exists() ? null : now.members(),
+                    read == null ? Lag.UNKNOWN : details.lag(group.groupId()),
                     read == null ? Lag.UNKNOWN : Lag.time(read, lagsMs)));
         }
         return rows;

@@ -23,8 +23,8 @@ public record Lag(Long value, String text, boolean isComplete, String note) {
     }
 
     /** The lag of a whole group. During a rebalance, the partitions of a group without commits are unknown. */
-    static Lag of(GroupDescription group, Collection<GroupOffset> offsets) {
-        return offsets.isEmpty() && group.state().endsWith("Rebalance") ? NO_COMMIT : of(offsets);
+    static Lag of(String state, Collection<GroupOffset> offsets) {
+        return offsets.isEmpty() && state.endsWith("Rebalance") ? NO_COMMIT : of(offsets);
     }
 
     /** The sum of all partitions. If the lag is not known in all of them, it is a lower limit. */

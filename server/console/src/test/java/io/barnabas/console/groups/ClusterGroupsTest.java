@@ -3,13 +3,18 @@ package io.barnabas.console.groups;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeGroupsRequestData;
+import io.barnabas.common.message.DescribeGroupsResponseData;
+import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroup;
 import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.console.cluster.FakeCluster;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ClusterGroupsTest {
@@ -28,6 +33,28 @@ class ClusterGroupsTest {
         assertEquals(List.of("audit", "billing"), names(listing));
         assertEquals(List.of(), List.copyOf(listing.silentBrokers()));
         assertEquals(List.of(3), List.copyOf(listing.stoppedBrokers()));
+    }
+
+    @Test
+    void shouldDescribeFewGroupsAtOnceForTheirLag() {
+        // Given
+        List<String> ids = IntStream.range(0, 101).mapToObj(Integer::toString).toList();
+        ids.forEach(id -> cluster.group(id, 0, Map.of(ORDERS, 7L)));
+        List<Integer> sizes = new ArrayList<>();
+        cluster.sendResponse(DescribeGroupsRequestData.class, request -> {
+            sizes.add(request.groups().size());
+            return new DescribeGroupsResponseData()
+                    .setGroups(request.groups().stream()
+                            .map(id -> new DescribedGroup().setGroupId(id))
+                            .toList());
+        });
+
+        // When
+        Map<String, Lag> lags = new GroupTable(cluster.groups, cluster.offsets).lags(ids);
+
+        // Then
+        assertEquals(Set.copyOf(ids), lags.keySet());
+        assertEquals(List.of(25, 25, 25, 25, 1), sizes);
     }
 
     @Test
