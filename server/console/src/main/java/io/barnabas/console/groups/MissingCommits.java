@@ -32,11 +32,17 @@ final class MissingCommits {
         Set<TopicPartition> known =
                 committed.stream().map(GroupOffset::partition).collect(Collectors.toSet());
         List<GroupOffset> all = new ArrayList<>(committed);
-        Stream.concat(known.stream().map(TopicPartition::topic), assigned)
+        Set<String> withCommits = known.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        Stream.concat(withCommits.stream(), assigned)
                 .distinct()
                 .map(metadata::topic)
                 .filter(Objects::nonNull)
-                .forEach(topic -> add(topic, known, all));
+                .forEach(topic -> {
+                    // Every group can be assigned all topics. Beyond the budget, one entry makes its lag a lower limit.
+                    if (left >= 0 || withCommits.contains(topic.name()) || all.size() == committed.size()) {
+                        add(topic, known, all);
+                    }
+                });
         return all;
     }
 

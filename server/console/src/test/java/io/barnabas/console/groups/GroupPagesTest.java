@@ -273,6 +273,19 @@ class GroupPagesTest {
     }
 
     @Test
+    void shouldNotAddAnEntryForEachAssignedTopicBeyondTheBudget() {
+        MissingCommits missing = cluster.groups.missingCommits();
+        for (int i = 0; i < MissingCommits.MAX_ADDED; i++) {
+            missing.addTo(List.of(), Stream.of("salaries"));
+        }
+
+        assertEquals(
+                1,
+                missing.addTo(List.of(), Stream.of("gone", "orders", "salaries"))
+                        .size());
+    }
+
+    @Test
     void shouldShowTheGraphOfAGroupWithoutLagOnAnotherCoordinator() {
         cluster.group("quick", 1, Map.of(SECRET, 1_000_000L));
         for (int i = 0; i < 100; i++) {
