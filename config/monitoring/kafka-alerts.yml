@@ -290,10 +290,11 @@ groups:
             bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group {{ $labels.consumergroup }}
             (for a share group, use kafka-share-groups.sh)
 
+      # The console consumer never commits. Add your own groups that keep their offsets elsewhere, or need none.
       - alert: KafkaConsumersDoNotCommit
         expr: >-
           (kafka_consumergroup_messages_without_commit > 1000 and changes(kafka_consumergroup_messages_without_commit[10m]) > 0)
-          and on (job, consumergroup) (sum by (job, consumergroup) (kafka_consumergroup_members) > 0)
+          and on (job, consumergroup) (sum by (job, consumergroup) (kafka_consumergroup_members{consumergroup!~"console-consumer-.*"}) > 0)
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -134,6 +134,8 @@ tests:
       - {series: 'kafka_consumergroup_lag_sum{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+0x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="g"}', values: 1+0x60}
       - {series: 'kafka_consumergroup_messages_without_commit{job="kafka",instance="b2",consumergroup="g",topic="t"}', values: 2000+0x60}
+      - {series: 'kafka_consumergroup_messages_without_commit{job="kafka",instance="b2",consumergroup="console-consumer-7",topic="t"}', values: 2000+10x60}
+      - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="console-consumer-7"}', values: 1+0x60}
       - {series: 'kafka_server_sharepartitionmetrics_archivingmessagecount{job="kafka",instance="b2",group="s",topic="t",partition="0"}', values: 0+0x60}
       - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",listener="SSL",subject="CN=b2"}', values: 8640000+0x60}
       - {series: 'up{job="zookeeper",instance="z1"}', values: 1+0x60}
