@@ -17,8 +17,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -79,6 +79,11 @@ final class TopicSchemas {
             return join(headerOf(message), of(message).bytes());
         }
 
+        /** False for a small Long, which seems to name schema 0. */
+        private boolean namesPossibleSchema(Message message) {
+            return namesSchema(message) && !FieldFormat.namesSchemaZero(withPrefix(message));
+        }
+
         private boolean namesSchema(Message message) {
             return SchemaId.read(ByteBuffer.wrap(withPrefix(message))) != null;
         }
@@ -113,7 +118,7 @@ final class TopicSchemas {
                     + " broker has no schema registry. Set confluent.schema.registry.url.");
         }
         if (!format.usesSchemas()) {
-            return encodeWithoutSchema(part, format, text, bytes, notes);
+            return encodeWithoutSchema(part, format, text, example != null, notes);
         }
         Encoded encoded = call(part, encoder -> encoder.encode(topic, part == Part.KEY, isBinary ? null : bytes, text));
         if (encoded == null) {
@@ -128,7 +133,7 @@ final class TopicSchemas {
     }
 
     private Encoded encodeWithoutSchema(
-            Part part, FieldFormat format, String text, byte[] example, List<String> notes) {
+            Part part, FieldFormat format, String text, boolean hasExample, List<String> notes) {
         byte[] bytes;
         try {
             bytes = format.encode(text);
@@ -138,11 +143,15 @@ final class TopicSchemas {
         requireKnownFormat();
         // In hex, a user can write the prefix of any schema.
         boolean namesSchema = format.sizeBytes() == 0 && SchemaId.read(ByteBuffer.wrap(bytes)) != null;
-        List<byte[]> examples = Stream.of(example, namesSchema ? bytes : null)
-                .filter(Objects::nonNull)
-                .toList();
+        // A topic can have several schemas, and any of them can have an encryption rule.
+        Stream<byte[]> stored = newest.messages().stream()
+                .filter(message -> hasExample && part.isIn(message) && part.namesSchema(message))
+                .map(part::withPrefix);
+        Map<SchemaId, byte[]> examples = new HashMap<>();
+        Stream.concat(stored, Stream.ofNullable(namesSchema ? bytes : null))
+                .forEach(each -> examples.put(SchemaId.read(ByteBuffer.wrap(each)), each));
         call(part, encoder -> {
-            if (encoder.checkUnencrypted(topic, part == Part.KEY, examples)) {
+            if (encoder.checkUnencrypted(topic, part == Part.KEY, List.copyOf(examples.values()))) {
                 notes.add("A schema applies to the " + part.noun + ", but the format " + format.title()
                         + " ignores it. Consumers that expect the schema can fail at this message.");
             }
@@ -165,9 +174,11 @@ final class TopicSchemas {
         Encoded encoded =
                 call(part, encoder -> checkers.computeIfAbsent(part, same -> encoder.checker(topic, part == Part.KEY))
                         .apply(part.withPrefix(copy)));
-        if (encoded == null && !part.namesSchema(copy)) {
+        if (encoded == null && !part.namesPossibleSchema(copy)) {
             requireKnownFormat();
-            if (example(part) != null) {
+            Message example = example(part, part::namesPossibleSchema);
+            // Larger Longs seem to name other schemas.
+            if (example != null && !(part.namesSchema(copy) && part.of(example).size() == Long.BYTES)) {
                 throw new ActionException("The " + part.noun + " cannot be sent. It has no schema, but the newest "
                         + part.noun + "s of " + topic + " have one.");
             }
@@ -180,8 +191,13 @@ final class TopicSchemas {
      * a prefix by chance.
      */
     private Message example(Part part) {
+        Message example = example(part, part::namesPossibleSchema);
+        return example != null ? example : example(part, part::namesSchema);
+    }
+
+    private Message example(Part part, Predicate<Message> namesSchema) {
         List<Message> all = newest.messages().stream().filter(part::isIn).toList();
-        List<Message> withSchema = all.stream().filter(part::namesSchema).toList();
+        List<Message> withSchema = all.stream().filter(namesSchema).toList();
         return withSchema.isEmpty() || 2 * withSchema.size() < all.size() ? null : withSchema.get(0);
     }
 

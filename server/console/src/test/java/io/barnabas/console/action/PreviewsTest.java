@@ -222,6 +222,26 @@ class PreviewsTest {
     }
 
     @Test
+    void shouldNotTakeSmallLongsForASchemaInCopies() {
+        append("orders", Duration.ZERO, "ffffffffffffffff");
+        append("orders", Duration.ZERO, "0000000000000001");
+
+        assertShows("stored bytes", preview("resend", "partition", "0", "offset", "0", "to", "orders"));
+
+        append("orders", Duration.ZERO, "000000000931");
+        append("orders", Duration.ZERO, "000000000931");
+        assertRefused("It has no schema", preview("resend", "partition", "0", "offset", "1", "to", "orders"));
+    }
+
+    @Test
+    void shouldCopyASmallLongToLargeOnes() {
+        append("orders", Duration.ZERO, "0000000000000001");
+        append("orders", Duration.ZERO, "0000019400000000");
+
+        assertShows("stored bytes", preview("resend", "partition", "0", "offset", "0", "to", "orders"));
+    }
+
+    @Test
     void shouldIgnoreASchemaOnlyAfterAWarning() {
         append("orders", Duration.ZERO, "31", new Header(SchemaId.VALUE_HEADER, HEX.parseHex("0000000009")));
         String early = preview("produce", "value", "1", "valueFormat", "text");
@@ -248,6 +268,16 @@ class PreviewsTest {
         encoders = null;
         assertRefused("no schema registry", preview("produce", "value", "12", "valueFormat", format));
         assertEquals(List.of(), produced);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0000000000000001", "000000000831"})
+    void shouldFindAnEncryptionRuleBehindANewerMessage(String newer) {
+        encryptedId = 9;
+        append("orders", Duration.ZERO, "000000000931");
+        append("orders", Duration.ZERO, newer);
+
+        assertRefused("encryption rule", preview("produce", "value", "secret", "valueFormat", "text"));
     }
 
     @Test
