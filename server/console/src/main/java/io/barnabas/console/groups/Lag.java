@@ -22,9 +22,13 @@ public record Lag(Long value, String text, boolean isComplete, String note) {
         return new Lag(messages, (isComplete ? "" : "at least ") + Format.count(messages), isComplete, "");
     }
 
-    /** The lag of a whole group. During a rebalance, the partitions of a group without commits are unknown. */
+    /** The lag of a whole group. During a rebalance, it is unknown which topics it reads without a commit. */
     static Lag of(String state, Collection<GroupOffset> offsets) {
-        return offsets.isEmpty() && state.endsWith("Rebalance") ? NO_COMMIT : of(offsets);
+        Lag lag = of(offsets);
+        if (!state.endsWith("Rebalance") || !lag.isComplete) {
+            return lag;
+        }
+        return offsets.isEmpty() ? NO_COMMIT : of(lag.value, false);
     }
 
     /** The sum of all partitions. If the lag is not known in all of them, it is a lower limit. */

@@ -74,6 +74,14 @@ class GroupPagesTest {
     }
 
     @Test
+    void shouldShowALowerLimitDuringARebalance() {
+        List<GroupOffset> offsets = List.of(new GroupOffset(READ, 93, 7));
+
+        assertEquals("7", Lag.of("Stable", offsets).text());
+        assertEquals("at least 7", Lag.of("PreparingRebalance", offsets).text());
+    }
+
+    @Test
     void shouldSortAllGroupsAndNotOnlyThePage() {
         for (int i = 0; i < 100; i++) {
             cluster.group("a" + i, 1, Map.of(READ, (long) i));
