@@ -21,8 +21,8 @@
       <tbody>
       @for(var row : page.rows())
         <tr>
-          @for(var value : row)
-            <td>${value}</td>
+          @for(int i = 0; i < row.size(); i++)
+            <td data-name="${page.columns().get(i)}">${row.get(i)}</td>
           @endfor
         </tr>
       @endfor
