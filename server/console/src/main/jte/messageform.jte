@@ -58,6 +58,7 @@
       <dt><code>value.amount >= 9.99 && value.state != "paid"</code></dt><dd>fields of JSON, Avro and Protobuf</dd>
       <dt><code>value.paidAt > timestamp("2026-01-31T08:15:00Z")</code></dt><dd>a field with a time or a date</dd>
       <dt><code>value.country in ["PT", "ES"] || !has(value.country)</code></dt><dd>one of several values, or no such field</dd>
+      <dt><code>value.coupon == null</code></dt><dd>an optional field of Avro that is not set</dd>
       <dt><code>value.items.exists(item, item.count > 5)</code></dt><dd>any element of a list</dd>
       <dt><code>value.email.matches("(?i)@example[.]com$")</code></dt><dd>also contains, startsWith and endsWith</dd>
       <dt><code>key == "42" && headers["trace-id"] == "a1"</code></dt><dd>the key, and a header</dd>
