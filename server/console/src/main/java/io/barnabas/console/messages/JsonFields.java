@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 final class JsonFields {
     private static final int MAX_DEPTH = 100;
     private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
+    private static final Pattern NEEDLESS_BRACKETS = Pattern.compile("\\[[\"'](" + IDENTIFIER + ")[\"']]");
     private static final JsonFactory PARSERS = JsonFactory.builder()
             .streamReadConstraints(
                     StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
@@ -70,6 +71,11 @@ final class JsonFields {
         return IDENTIFIER.matcher(name).matches()
                 ? parent + "." + name
                 : parent + "[" + quote(name).replace(",", "\\u002c") + "]";
+    }
+
+    /** Writes a typed path as {@link #path} does: {@code headers["source"]} becomes {@code headers.source}. */
+    static String withDots(String path) {
+        return NEEDLESS_BRACKETS.matcher(path).replaceAll(".$1");
     }
 
     /**

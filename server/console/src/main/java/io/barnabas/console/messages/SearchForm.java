@@ -59,7 +59,7 @@ public record SearchForm(
                 // Each checkbox sends a parameter of its own.
                 request.parameters().getOrDefault(COLUMNS, List.of()).stream()
                         .flatMap(list -> Stream.of(list.split(",")))
-                        .map(String::strip)
+                        .map(column -> JsonFields.withDots(column.strip()))
                         .filter(column -> !column.isEmpty())
                         .distinct()
                         .toList());

@@ -94,6 +94,13 @@ class DecodedMessagesTest {
     }
 
     @Test
+    void shouldFindAColumnWhosePlainNameIsInBrackets() {
+        append("k", "v", new Header("source", new byte[] {'t'}));
+
+        assertEquals(List.of("t"), all("<td class=\"field\"[^>]*>(.*)</td>", get("columns", "headers[\"source\"]")));
+    }
+
+    @Test
     void shouldFindAKeyWithASchema() {
         append(SCHEMA + "{\"id\":1}", "first");
         append(SCHEMA + "\"bob\"", "second");
