@@ -15,7 +15,7 @@
     @for(var row : rows)
       <tr>
         <td><a href="${row.address()}" title="${row.name()}">${row.name()}</a></td>
-        <td>@if(!row.sparkline().isEmpty())<svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><polygon points="${row.area()}"></polygon><polyline points="${row.sparkline()}"></polyline></svg>@endif</td>
+        <td>@if(!row.sparkline().isEmpty())<svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><polygon points="${row.area()}"></polygon><polyline points="${row.sparkline()}" stroke-dasharray="${row.isLowerLimit() ? "4 3" : null}"></polyline></svg>@endif</td>
         <td class="number">${row.value()}</td>
       </tr>
     @endfor

@@ -293,7 +293,7 @@ public final class GroupPage implements Page {
         return group.members().isEmpty()
                 ? ""
                 : "Offsets cannot be reset while the group has members, because they would overwrite them."
-                        + " Stop its consumers, and reload this page.";
+                        + " To reset them, stop its consumers first.";
     }
 
     private static String withoutCommit(List<GroupOffset> offsets) {

@@ -50,7 +50,7 @@ public record Lag(Long value, String text, boolean isComplete, String note) {
         }
         return offsets.stream().allMatch(GroupOffset::hasNoCommit)
                 ? NO_COMMIT
-                : new Lag(sum, lag.text(), false, "partly no commit yet");
+                : new Lag(sum, lag.text(), false, "no commit yet in some partitions");
     }
 
     /** The largest time lag of the partitions. If it is not known in all of them, it is a lower limit, or unknown. */

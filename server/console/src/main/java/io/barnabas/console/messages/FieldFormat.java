@@ -124,7 +124,7 @@ public enum FieldFormat {
         if (field.size() < 0) {
             return DecodedField.undecoded(field, "");
         } else if (sizeBytes > 0 && field.size() != sizeBytes) {
-            return DecodedField.undecoded(field, Format.bytes(field.size()) + ", so no " + title);
+            return DecodedField.undecoded(field, Format.bytes(field.size()) + ", the wrong size for " + title);
         }
         ByteBuffer in = ByteBuffer.wrap(field.bytes());
         return switch (this) {
@@ -171,6 +171,9 @@ public enum FieldFormat {
                             + Format.cut(String.valueOf(decoded.problem()), PROBLEM_LENGTH));
         } else if (this == REGISTRY) {
             return DecodedField.undecoded(field, field.isCut() ? "" : "no schema");
+        }
+        if (field.size() == Long.BYTES && namesSchemaZero(field.bytes())) {
+            return DecodedField.undecoded(field, "perhaps a Long");
         }
         String text = field.text();
         // Only objects and arrays are parsed, so that key == "42" finds the key 42.

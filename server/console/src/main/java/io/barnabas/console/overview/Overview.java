@@ -88,7 +88,7 @@ public record Overview(
      *
      * @param sparkline see {@link Graph#sparkline}
      */
-    public record Ranked(String name, String address, String value, String sparkline) {
+    public record Ranked(String name, String address, String value, String sparkline, boolean isLowerLimit) {
         /** The polygon between the sparkline and the bottom. */
         public String area() {
             return sparkline.replaceFirst("(\\d+),.* (\\d+),\\d+", "$1,100 $0 $2,100");
@@ -204,7 +204,8 @@ public record Overview(
                         name,
                         past.address(name),
                         lowerLimits.getOrDefault(name, format.apply(values.get(name))),
-                        past.sparkline(name)))
+                        past.sparkline(name),
+                        lowerLimits.containsKey(name)))
                 .toList();
     }
 

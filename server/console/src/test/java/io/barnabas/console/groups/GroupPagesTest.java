@@ -244,9 +244,9 @@ class GroupPagesTest {
 
         assertShows(
                 groups.show(Html.request(), user),
-                "stuck at least 500 partly no commit yet at least 42 s",
+                "stuck at least 500 no commit yet in some partitions at least 42 s",
                 "new no commit yet 1",
-                "crashed at least 0 partly no commit yet 0");
+                "crashed at least 0 no commit yet in some partitions 0");
         assertShows(
                 group.show(Html.request("name", "stuck"), user),
                 "Lag at least 500 messages",

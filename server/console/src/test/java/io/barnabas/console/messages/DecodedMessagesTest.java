@@ -86,8 +86,8 @@ class DecodedMessagesTest {
         append(LONG_42, LONG_42);
         append("42", "42");
 
-        assertHas("(binary, 8 B)", get());
-        assertHas("2 B, so no Long", get("valueFormat", "int64"));
+        assertHas("(perhaps a Long)", get());
+        assertHas("2 B, the wrong size for Long", get("valueFormat", "int64"));
         assertEquals(List.of("0"), all("single=true\">(\\d)", get("keyFormat", "int64", "key", "42")));
         assertEquals(List.of("0"), all("single=true\">(\\d)", get("valueFormat", "int64", "filter", "value > 41")));
         assertHas("does not fit the format Long", get("keyFormat", "int64", "key", "x"));
@@ -160,7 +160,7 @@ class DecodedMessagesTest {
         assertEquals(
                 List.of(
                         "\"key\":42,\"value\":{\"n\":0.10,\"s\":\"\\\" \\\\\"}",
-                        "\"keyBase64\":\"aw==\",\"keyError\":\"1 B, so no Long (64 bits)\",\"value\":\"{}\\n{}\""),
+                        "\"keyBase64\":\"aw==\",\"keyError\":\"1 B, the wrong size for Long (64 bits)\",\"value\":\"{}\\n{}\""),
                 all("timestamp\":0,(.*),\"headers", get("download", "jsonl", "keyFormat", "int64")));
         assertHas("\"keyBase64\":\"AAAAAAAAACo=\"", get("download", "true", "keyFormat", "int64"));
     }

@@ -150,8 +150,8 @@ class GroupLagIT {
             assertShows("/metrics", "kafka_consumergroup_members{consumergroup=\"billing\"} 1 ");
             assertShows(
                     "/topic/consumers?name=orders",
-                    " billing at least 3 partly no commit yet at least 3 days 1 Stable consumer"
-                            + " workers at least 4 partly no commit yet at least 3 days 0 Empty share ");
+                    " billing at least 3 no commit yet in some partitions at least 3 days 1 Stable consumer"
+                            + " workers at least 4 no commit yet in some partitions at least 3 days 0 Empty share ");
             assertShows("/metrics", "_messages_without_commit{consumergroup=\"billing\",topic=\"orders\"} 10 ");
             assertShows("/group?name=billing", " till at least 3 orders 0-1 orders 0-1 ");
             assertShows("/group?name=workers", " errors.deadletterqueue.topic.name none ");
