@@ -44,6 +44,7 @@ final class LinkMonitor {
     private static final int ATTEMPT_TICKS = 4;
 
     private final int self;
+    private final long ownEpoch;
     private final CoordinationEnvironment environment;
     private final Loop loop;
     private final LinkReports reports;
@@ -64,6 +65,7 @@ final class LinkMonitor {
             StoreRelay relay,
             LinkListener listener) {
         this.self = own.id();
+        this.ownEpoch = own.epoch();
         this.environment = environment;
         this.loop = loop;
         this.relay = relay;
@@ -159,6 +161,7 @@ final class LinkMonitor {
         ticking = false;
         LinkReport report = new LinkReport(new TreeMap<>(), new TreeSet<>(), new TreeMap<>());
         for (Link link : links.values()) {
+            link.ageTicks++;
             if (!link.connected) {
                 link.tick(report);
                 tickLater();
@@ -185,6 +188,7 @@ final class LinkMonitor {
 
         private int failedAttempts;
         private String reason = "";
+        private int ageTicks;
         private int downTicks;
         private int confirmedTicks;
         /** For how long the other broker has reported this one. */
@@ -266,12 +270,14 @@ final class LinkMonitor {
         /** With a wrong address and relayed roles, this broker would join the ISRs, and a rolling restart would spread its settings. */
         private boolean hasWorkingAddress() {
             return listener.hasMetadata()
-                    || (reportedTicks > ATTEMPT_TICKS
-                            && links.values().stream()
-                                    .anyMatch(other -> other.connected
-                                            && !reports.of(other.broker)
-                                                    .silent()
-                                                    .containsKey(self)));
+                    || (reportedTicks > ATTEMPT_TICKS && links.values().stream().anyMatch(Link::isWitness));
+        }
+
+        /** Whether the other broker reaches this one. If it has registered later, it first needs the time to report the opposite. */
+        private boolean isWitness() {
+            return connected
+                    && (broker.epoch() < ownEpoch || ageTicks > SILENT_TICKS + ATTEMPT_TICKS)
+                    && !reports.of(broker).silent().containsKey(self);
         }
 
         private void onFailure(String why) {

@@ -61,6 +61,20 @@ class LinkMonitorTest {
     }
 
     @Test
+    void shouldTakeALaterBrokerForAWitnessOnlyAfterItsTimeToReport() {
+        List.of(1, 2, 3, 5).forEach(id -> cluster.from(id, 4, Finding.UNREACHABLE));
+        cluster.start(4);
+        cluster.broker(4).hasMetadata = false;
+        cluster.pass(60_000);
+
+        cluster.start(5);
+        assertFalse(linksAfter(60_000).isCut(1, 4));
+
+        cluster.start(6);
+        assertTrue(linksAfter(60_000).isCut(1, 4));
+    }
+
+    @Test
     void shouldNotUseTheStoreWhileNothingChanges() {
         cluster.cut(1, 2);
         cluster.pass(PROVED_MS);
