@@ -4,9 +4,10 @@
 role=$1 java=$2 archive=$3 libs=$4
 lock=$archive.lock
 
-# After a restart of the machine or container, the PID in an old lock may belong to any process, even to this one.
+# After a restart of the machine or container, the PID in an old lock may belong to any process, even to this one or its subshells.
 is_maker() {
-  [ "$1" != $$ ] && { tr '\0' ' ' < "/proc/$1/cmdline" || ps -ww -p "$1" -o args=; } 2> /dev/null | grep -q cds-archive
+  [ "$1" != $$ ] && kill -0 "$1" 2> /dev/null &&
+    { tr '\0' ' ' < "/proc/$1/cmdline" || ps -ww -p "$1" -o args=; } 2> /dev/null | grep -q cds-archive
 }
 
 # The lock only saves CPU time. If two processes get past it, each writes a file of its own.
