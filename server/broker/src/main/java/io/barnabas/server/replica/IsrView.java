@@ -55,7 +55,8 @@ public final class IsrView implements TombstoneHolds.Replicas {
         if (!isEnabled.getAsBoolean()) {
             return List.of();
         }
-        PartitionState role = role(partition);
+        Partition hosted = hosted(partition);
+        PartitionState role = hosted == null ? null : hosted.state();
         if (role instanceof Leader leader) {
             return outOfSync(leader);
         }
@@ -82,8 +83,13 @@ public final class IsrView implements TombstoneHolds.Replicas {
         if (!isEnabled.getAsBoolean()) {
             return CompletableFuture.completedFuture(true);
         }
-        if (role(partition) instanceof Leader leader) {
-            return CompletableFuture.completedFuture(outOfSync(leader).isEmpty());
+        Partition hosted = hosted(partition);
+        if (hosted != null && hosted.state() instanceof Leader leader) {
+            // With min.insync.replicas=1, a follower that has lost records in a power cut can stay in the ISR.
+            long committed = hosted.log().highWatermark();
+            return CompletableFuture.completedFuture(outOfSync(leader).isEmpty()
+                    && leader.followers().stream()
+                            .allMatch(follower -> follower.progress().logEndOffset() >= committed));
         }
         lastRead = lastRead.thenCompose(previous -> store.apply(partition)).handle((stored, failure) -> {
             // A new replica raises the leader epoch, so the metadata of the same epoch names all replicas.
@@ -98,10 +104,10 @@ public final class IsrView implements TombstoneHolds.Replicas {
     }
 
     /** Null if the broker has no role, or one that may be outdated. */
-    private @Nullable PartitionState role(TopicPartition name) {
+    private @Nullable Partition hosted(TopicPartition name) {
         try {
             Partition partition = replicas.partition(name.topic(), name.partition());
-            return partition.isFenced() ? null : partition.state();
+            return partition.isFenced() ? null : partition;
         } catch (ApiException notHosted) {
             return null;
         }

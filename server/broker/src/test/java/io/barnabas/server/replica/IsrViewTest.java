@@ -35,6 +35,10 @@ class IsrViewTest {
 
         role(0, 2, ALL);
         assertEquals(List.of(), view.outOfSync(ORDERS));
+        broker.fetch(ReplicaFixture.follower(1), 0, 0);
+        assertEquals(false, view.confirmInSync(ORDERS).getNow(null), "broker 2 may have lost records");
+
+        broker.fetch(ReplicaFixture.follower(2), 0, 0);
         assertEquals(true, view.confirmInSync(ORDERS).getNow(null));
     }
 
