@@ -53,11 +53,7 @@ final class JsonToAvro {
                 ? PlainAvro.store(schema, given, path)
                 : given;
         if (defaultDepth > 0) {
-            // The path stands for the names of fields and the keys of maps.
-            defaultChars += path.length() + value.asText().length();
-            if (defaultChars > MAX_DEFAULT_CHARS || defaultDepth > BinaryInput.MAX_DEPTH) {
-                throw new RecordFormatException("The defaults of the missing fields are too large");
-            }
+            countDefault(value, path);
         }
         switch (schema.getType()) {
             case NULL -> {
@@ -106,6 +102,14 @@ final class JsonToAvro {
             case ARRAY -> writeArray(schema, value, path);
             case MAP -> writeMap(schema, value, path);
             case RECORD -> writeRecord(schema, value, path);
+        }
+    }
+
+    private void countDefault(JsonNode value, String path) {
+        // The path stands for the names of fields and the keys of maps.
+        defaultChars += path.length() + value.asText().length();
+        if (defaultChars > MAX_DEFAULT_CHARS || defaultDepth > BinaryInput.MAX_DEPTH) {
+            throw new RecordFormatException("The defaults of the missing fields are too large");
         }
     }
 
