@@ -193,6 +193,10 @@ class SoakIT {
         assertReplicasGiveTheSameTables();
         cluster.terminate();
         cluster.assertNoErrorsOfOurs();
+        // A failed compaction is only a warning, and leaves the same table.
+        cluster.brokers()
+                .forEach(broker ->
+                        assertFalse(broker.transcript().contains("as uncleanable"), "a compaction has failed"));
         assertFalse(readableFiles(TIERED).isEmpty(), "the search finds plain records");
         assertEquals(List.of(), readableFiles(ENCRYPTED));
         LogFiles.assertDumpsClean(work, cluster);

@@ -74,7 +74,7 @@ final class SteadyTable implements AutoCloseable {
         });
     }
 
-    /** Stops, and asserts that the leaders have the table that was written, and have dropped tombstones. */
+    /** Stops, and asserts that the leaders have the table that was written, and have dropped most tombstones. */
     void finish() throws InterruptedException {
         assertTrue(writer.isAlive(), "the writer has ended early");
         stopping = true;
@@ -93,7 +93,8 @@ final class SteadyTable implements AutoCloseable {
         long left = records.stream().filter(record -> record.value() == null).count();
         System.out.println(
                 topic + ": " + found.size() + " keys, and " + left + " of " + sentTombstones + " tombstones");
-        assertTrue(left < sentTombstones - uncertainKeys.size(), "no tombstone was dropped");
+        // One of three partitions whose hold never ends would leave more.
+        assertTrue(left < sentTombstones / 4, "too few tombstones were dropped");
     }
 
     @Override
