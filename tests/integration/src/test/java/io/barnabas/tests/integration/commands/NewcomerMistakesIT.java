@@ -87,6 +87,10 @@ class NewcomerMistakesIT {
 
     private static Mistake here(String name, int exit, String script, String... arguments) {
         List<String> command = new ArrayList<>(List.of(script, "--bootstrap-server", cluster.bootstrap()));
+        if (script.equals("kafka-consumer-groups.sh")) {
+            // The default of five seconds is too short for a busy machine.
+            command.add("--timeout=30000");
+        }
         command.addAll(List.of(arguments));
         return Mistake.typed(name, exit, command.toArray(String[]::new));
     }
