@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -228,9 +229,13 @@ class TransactionMutationsTest {
                 "__consumer_offsets"));
 
         // These seeds have transactions and an absence.
-        for (long seed = 6; seed < 1_000 + Cuts.FIRST_SEED && !unseen.isEmpty(); seed += 6) {
-            if (seed % 1_000 >= Cuts.FIRST_SEED) {
-                continue;
+        LongStream all = LongStream.iterate(6, seed -> seed < 2_000, seed -> seed + 6)
+                .filter(seed -> seed % 1_000 < Cuts.FIRST_SEED);
+        // Only one seed in ten damages the offsets. Two show everything, until a change gives them other runs.
+        for (long seed :
+                LongStream.concat(LongStream.of(30, 126), all).distinct().toArray()) {
+            if (unseen.isEmpty()) {
+                break;
             }
             try {
                 new Scenario(seed, hooks, false).play(Focus.ABSENCE);
