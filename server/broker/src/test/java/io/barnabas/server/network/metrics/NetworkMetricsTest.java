@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.SaslAuthenticateRequestData;
 import io.barnabas.common.message.SaslHandshakeRequestData;
@@ -49,12 +50,6 @@ class NetworkMetricsTest {
 
     private double sum(String attribute) {
         return sum(attribute, Map.of("listener", "PLAINTEXT"));
-    }
-
-    private void awaitSum(double expected, String attribute) {
-        while (sum(attribute) != expected) {
-            Thread.onSpinWait();
-        }
     }
 
     @Test
@@ -106,9 +101,10 @@ class NetworkMetricsTest {
                 assertEquals(1.0 / Meter.TICK_S, sum("connection-accept-rate"));
                 assertEquals(0, sum("connection-count", Map.of("listener", "INTERNAL")));
             }
-            awaitSum(1, "connection-close-total");
+            Await.until("the close is counted", () -> sum("connection-close-total") == 1);
             assertEquals(0, sum("connection-count"));
-            assertEquals(0, sum("connections", Map.of("clientSoftwareName", "my-client")));
+            Await.until(
+                    "its software has left", () -> sum("connections", Map.of("clientSoftwareName", "my-client")) == 0);
         }
     }
 
