@@ -145,6 +145,10 @@ public final class PluginPool {
         task.onEnd();
     }
 
+    public boolean isClosed() {
+        return threads.isShutdown();
+    }
+
     /** Fails the waiting tasks. Running ones continue, because they may be writing to a log. */
     void close() {
         threads.shutdown();

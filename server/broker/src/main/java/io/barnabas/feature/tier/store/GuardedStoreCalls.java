@@ -143,6 +143,10 @@ public final class GuardedStoreCalls implements StoreCalls, StoreCalls.Watch {
     private void onAttempt(int number, @Nullable Throwable failure) {
         String now = failure == null ? null : "Copying to the remote store is suspended. " + textOf(failure);
         problem = now;
+        if (calls.isClosed()) {
+            firstAttempt.complete(failure);
+            return;
+        }
         String text = problem().orElse(null);
         boolean isNews = !firstAttempt.isDone() || !Objects.equals(text, logged);
         logged = text;

@@ -102,6 +102,11 @@ public final class PooledStoreCalls implements StoreCalls {
         return task.result;
     }
 
+    @Override
+    public boolean isClosed() {
+        return copies.pool.isClosed() || deletions.pool.isClosed() || reads.pool.isClosed();
+    }
+
     private void close(AutoCloseable closeable, PluginPool pool) {
         boolean hasEnded = pool.submit(() -> guard.call(() -> {
                     closeable.close();

@@ -46,6 +46,11 @@ public interface StoreCalls {
      */
     <T> CompletableFuture<T> submit(Kind kind, long bytes, Call<T> call);
 
+    /** Whether calls fail because the broker is stopping. */
+    default boolean isClosed() {
+        return false;
+    }
+
     /** Writes, reads and deletes a test object, if the store is the built-in one. {@link #problem} then has the result. Never blocks. */
     default CompletableFuture<?> test() {
         return CompletableFuture.completedFuture(null);

@@ -11,6 +11,7 @@ import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TierRegistry;
 import io.barnabas.coordination.TierRegistry.Entry;
@@ -18,6 +19,8 @@ import io.barnabas.coordination.broker.StoreTierRegistry;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.feature.tier.store.StoreCalls.Kind;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.storage.tier.StoreSettings;
@@ -106,6 +109,22 @@ class GuardedStoreCallsTest {
         Files.move(away, mount);
         timer.advance(1_000);
         assertWorks(calls);
+    }
+
+    @Test
+    void shouldNotTakeTheBrokersShutdownForAnOutage() throws IOException {
+        // Given
+        KafkaConfig config = KafkaConfig.of(Map.of("zookeeper.connect", "localhost:1"));
+        PluginHost host = new PluginHost(1, "cluster", config, new Metrics(), Time.SYSTEM);
+        BuiltInStore store = BuiltInStore.open(settings(mount), "cluster");
+        StoreCalls pooled = new PooledStoreCalls(store, "Store", host, new Metrics(), Time.SYSTEM);
+        host.close();
+
+        // When
+        new GuardedStoreCalls(pooled, store, settings(mount), claim(1), new Loop(timer, Time.SYSTEM), ROUND_MS).start();
+
+        // Then
+        assertEquals(1, timer.armed(), "the next round, but no retry");
     }
 
     @Test
