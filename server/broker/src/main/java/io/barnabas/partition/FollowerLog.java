@@ -179,6 +179,40 @@ public final class FollowerLog {
         return truncation;
     }
 
+    /**
+     * Whether the target of a reassignment must empty its log, which the leader has just accepted as a prefix of its own. The leader may
+     * have dropped tombstones for values that are left from an earlier assignment, or came from another leader. A log outside the ISR
+     * that ends below the high watermark is not eligible, so no guarantee relies on it. Thread-safe.
+     */
+    public boolean mustCopyAnew(long leaderHighWatermark) {
+        PartitionLog log = partition.log();
+        return partition.state() instanceof Follower role
+                && role.leaderId() != partition.copySource
+                && !role.isr().contains(partition.localBrokerId())
+                && log.config().compact()
+                && log.logStartOffset() < log.logEndOffset()
+                && log.logEndOffset() < leaderHighWatermark;
+    }
+
+    /** Deletes all records without setting them aside, after {@link #mustCopyAnew}. */
+    public void truncateToStart() {
+        assert partition.isOnOwner();
+        long start = logStartOffset();
+        // From the end backwards first, so that a crash leaves a prefix.
+        partition.log().truncateTo(start);
+        if (start > 0) {
+            // That has reopened the transactions that span the start, whose markers the leader may have dropped.
+            partition.log().truncateFullyAndStartAt(start);
+        }
+    }
+
+    /** Notes that this log goes on with the records of the current leader. Thread-safe. */
+    public void onMatched(boolean isBeingAdded) {
+        if (partition.state() instanceof Follower role && role.leaderEpoch() == leaderEpoch) {
+            partition.copySource = isBeingAdded ? role.leaderId() : -1;
+        }
+    }
+
     /** Finds where this log can continue, after the leader has responded that the next records are only in tiered storage. */
     public CompletableFuture<TierStart> findTierStart() {
         return partition.log().findTierStart(partition.state().leaderId(), leaderEpoch);

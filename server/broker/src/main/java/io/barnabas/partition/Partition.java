@@ -68,6 +68,9 @@ public final class Partition {
     /** The time of the last append with acks=0. */
     private volatile long unacknowledgedAppendMs = NEVER;
 
+    /** The leader that a reassignment is filling this replica from; -1 if there is none, or it is not known. */
+    volatile int copySource = -1;
+
     private BooleanSupplier ownerCheck = () -> true;
 
     private final InSyncSet inSyncSet = new InSyncSet(this);

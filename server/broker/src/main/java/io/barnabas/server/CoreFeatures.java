@@ -6,6 +6,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.handler.ApiServices;
+import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.admin.DescribeProblemsHandler;
 import io.barnabas.server.handler.admin.UpdateFeaturesHandler;
@@ -92,7 +93,7 @@ public final class CoreFeatures {
         ReplicaChecks(FeatureContext context, PartitionLogs logs, LogManager logManager, ClusterFeatures levels) {
             ReplicaManager replicas = context.replicaManager();
             this.context = context;
-            this.leaders = context.brokerClient("stray-logs");
+            this.leaders = context.brokerClient(Permissions.BROKER_LIST_OFFSETS_ID);
             replicas.setOtherReplicas(new OtherReplicas(leaders));
             this.strays = new StrayLogs(
                     context.brokerId(),

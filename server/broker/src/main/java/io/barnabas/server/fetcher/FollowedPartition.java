@@ -13,6 +13,8 @@ import io.barnabas.server.replica.hosted.OwnedPartition;
 import io.barnabas.storage.log.TierStart;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A partition that follows a leader in one epoch. It belongs to its fetcher's loop. While it begins or applies an
@@ -27,6 +29,8 @@ import java.util.concurrent.CompletableFuture;
  * </pre>
  */
 final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate {
+    private static final Logger LOG = LoggerFactory.getLogger("kafka.server.ReplicaFetcherThread");
+
     /** The next request that the partition needs. */
     enum Phase {
         /** Requests the leader's end offset of the log's latest leader epoch (OffsetForLeaderEpoch). */
@@ -51,6 +55,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         LEADER_END,
         LEADER_START,
         RESTART,
+        COPY_ANEW,
         RESTORE
     }
 
@@ -78,6 +83,11 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
 
     /** Whether the leader has no epoch to compare the log with. It would refuse every fetch that names one. */
     private boolean leaderLacksEpochs;
+
+    private CompletableFuture<Boolean> leaderIsWhole;
+
+    /** Whether the log is yet to be emptied. It stays set if a full disk interrupts that. */
+    private boolean copiesAnew;
 
     private Task task = Task.BEGIN;
     private PartitionData response;
@@ -197,9 +207,43 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         response = data;
         if (isDiverging(data)) {
             hand(Task.DIVERGENCE);
+        } else if (mayDivergeUnseen(data)) {
+            hand(Task.RESTART);
+        } else if (copiesAnew) {
+            hand(Task.COPY_ANEW);
         } else {
-            hand(mayDivergeUnseen(data) ? Task.RESTART : Task.APPEND);
+            hand(Task.APPEND);
         }
+    }
+
+    /**
+     * Decides whether the response makes a reassignment copy the log anew. That needs a leader without gaps, because this log may be the
+     * last one with their records.
+     *
+     * @return true if the response must be dropped, because the leader has not answered that question yet
+     */
+    boolean awaitsLeaderCheck(PartitionData data) {
+        if (matched || copiesAnew || isDiverging(data) || !isBeingAdded() || !log.mustCopyAnew(data.highWatermark())) {
+            return false;
+        }
+        if (leaderIsWhole == null || leaderIsWhole.isCompletedExceptionally()) {
+            leaderIsWhole = owned.isWholeOn(owned.partition().state().leaderId());
+        }
+        if (!leaderIsWhole.isDone() || leaderIsWhole.isCompletedExceptionally()) {
+            return true;
+        }
+        copiesAnew = leaderIsWhole.join();
+        if (!copiesAnew) {
+            LOG.warn(
+                    "The reassignment continues the old log of {}, because the leader's is damaged. Deleted keys may come"
+                            + " back: run kafka-replica-verification.sh --compacted afterwards",
+                    topicPartition);
+        }
+        return false;
+    }
+
+    private boolean isBeingAdded() {
+        return owned.isAdding(owned.partition().localBrokerId());
     }
 
     /**
@@ -346,8 +390,17 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
             case LEADER_END -> settleLeaderEnd();
             case LEADER_START -> settleLeaderStart();
             case RESTART -> truncation = log.truncateFullyAndStartAt(fetchOffset);
+            case COPY_ANEW -> copyAnew();
             case RESTORE -> startFromTier();
         }
+    }
+
+    private void copyAnew() {
+        LOG.info(
+                "The reassignment copies {} from its start, because its log may have missed tombstones",
+                topicPartition);
+        log.truncateToStart();
+        copiesAnew = false;
     }
 
     /**
@@ -380,7 +433,10 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     private void noteLag(PartitionData data, long endOffset) {
         lag = Math.max(0, data.highWatermark() - endOffset);
         caughtUp = lag == 0;
-        matched = true;
+        if (!matched) {
+            matched = true;
+            log.onMatched(isBeingAdded());
+        }
         repeatedError = null;
     }
 

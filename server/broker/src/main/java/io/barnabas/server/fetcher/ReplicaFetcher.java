@@ -388,8 +388,12 @@ final class ReplicaFetcher {
             if (bytes > 0 && throttle.isThrottled(partition.topicPartition())) {
                 throttle.record(bytes);
             }
-            touch(partition);
-            partition.append(response);
+            if (partition.awaitsLeaderCheck(response)) {
+                delay(partition, Errors.LEADER_NOT_AVAILABLE);
+            } else {
+                touch(partition);
+                partition.append(response);
+            }
         } else {
             partition.onNoNews(response);
         }

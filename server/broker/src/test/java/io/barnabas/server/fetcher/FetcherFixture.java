@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** Broker 1 with followers, and links on which the test plays the leader. */
@@ -123,6 +124,8 @@ final class FetcherFixture {
         final PartitionLog log;
         int watermarkMoves;
         int fetchChanges;
+        boolean isAdding;
+        CompletableFuture<Boolean> leaderIsWhole = CompletableFuture.completedFuture(true);
 
         Owned(TopicPartition tp) {
             this(tp, new InMemoryLog());
@@ -156,6 +159,16 @@ final class FetcherFixture {
         @Override
         public void onHighWatermark() {
             watermarkMoves++;
+        }
+
+        @Override
+        public boolean isAdding(int brokerId) {
+            return isAdding;
+        }
+
+        @Override
+        public CompletableFuture<Boolean> isWholeOn(int brokerId) {
+            return leaderIsWhole;
         }
 
         @Override

@@ -20,11 +20,15 @@ import io.barnabas.common.message.OffsetForLeaderEpochResponseData.EpochEndOffse
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.partition.InMemoryLog;
 import io.barnabas.server.fetcher.FetcherFixture.Owned;
 import io.barnabas.server.link.LinkException.Cause;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how a follower truncates its log when it diverges from the leader's. */
 class TruncationTest {
@@ -43,6 +47,83 @@ class TruncationTest {
         assertEquals(2, replica.log.logEndOffset());
         assertEquals(List.of("orders-0@2"), broker.link().requested());
         assertEquals(0, lastFetchedEpoch());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "an old log, 9, 0",
+        "no reassignment, 9, 2",
+        "no compaction, 9, 2",
+        "in the ISR, 9, 2",
+        "all committed records, 2, 2"
+    })
+    void shouldEmptyOnlyACompactedLogThatAReassignmentFindsAndNoElectionNeeds(String what, long committed, long next) {
+        // Given
+        Owned replica = targetWithTwoRecords();
+        InMemoryLog log = (InMemoryLog) replica.log;
+        replica.isAdding = !what.equals("no reassignment");
+        log.deletable(what.equals("no compaction"));
+        broker.isr = what.equals("in the ISR") ? List.of(1, 2) : List.of(2);
+        broker.follow(0, 2, 1);
+
+        // When
+        ThreadRules.runAsEventLoop(() -> broker.link().respond(response(data(0, committed, MemoryRecords.EMPTY))));
+
+        // Then
+        assertEquals(next, log.logEndOffset());
+        assertEquals(List.of(), log.setAside());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "3, 0"})
+    void shouldGoOnWithTheCopyOfACompactedLogOnlyFromTheSameLeader(int nextLeader, long next) {
+        // Given
+        Owned replica = targetWithTwoRecords();
+        broker.follow(0, 2, 1);
+        broker.link().respond(response(data(0, 9, records(2, 0, "c"))));
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
+        broker.link().respond(response(data(0, 9, records(0, 0, "a"))));
+
+        // When
+        broker.fetchers.unfollow(orders(0));
+        broker.loop.run();
+        broker.follow(0, nextLeader, 2);
+        assertEquals(List.of("orders-0@1"), broker.link().requested());
+        broker.link().respond(response(data(0, 9, MemoryRecords.EMPTY)));
+
+        // Then
+        assertEquals(next, replica.log.logEndOffset());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 3"})
+    void shouldKeepAnOldCompactedLogUntilTheLeaderIsKnownToHaveNoGaps(boolean isWhole, long next) {
+        // Given
+        Owned replica = targetWithTwoRecords();
+        replica.leaderIsWhole = new CompletableFuture<>();
+        broker.follow(0, 2, 1);
+        broker.link().respond(response(data(0, 9, records(2, 0, "c"))).setSessionId(0));
+        assertEquals(2, replica.log.logEndOffset());
+
+        // When: only the second query gets an answer
+        replica.leaderIsWhole.completeExceptionally(Errors.REQUEST_TIMED_OUT.exception());
+        replica.leaderIsWhole = CompletableFuture.completedFuture(isWhole);
+        broker.loop.advance(FetcherFixture.BACKOFF_MS);
+        broker.link().respond(response(data(0, 9, records(2, 0, "c"))));
+
+        // Then
+        assertEquals(next, replica.log.logEndOffset());
+    }
+
+    private Owned targetWithTwoRecords() {
+        InMemoryLog log = new InMemoryLog();
+        log.deletable(false);
+        log.appendAsFollower(records(0, 0, "a", "b"), 0);
+        Owned replica = new Owned(orders(0), log);
+        replica.isAdding = true;
+        broker.owned.put(orders(0), replica);
+        broker.isr = List.of(2, 3);
+        return replica;
     }
 
     @Test

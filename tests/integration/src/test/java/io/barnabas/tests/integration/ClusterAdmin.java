@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -253,6 +254,15 @@ public final class ClusterAdmin implements AutoCloseable {
                 return client.sendRequest(request, version);
             }
         });
+    }
+
+    /** Reassigns a partition, and waits until no reassignment is left. */
+    public void move(TopicPartition partition, Integer... replicas) {
+        var target = Optional.of(new NewPartitionReassignment(List.of(replicas)));
+        get(admin().alterPartitionReassignments(Map.of(partition, target)).all());
+        Await.until("the move ends", LIMIT.multipliedBy(2), () -> get(admin().listPartitionReassignments()
+                        .reassignments())
+                .isEmpty());
     }
 
     /** Elects the preferred replica of each partition and waits until it is the leader. */

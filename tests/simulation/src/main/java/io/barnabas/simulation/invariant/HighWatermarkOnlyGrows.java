@@ -9,7 +9,10 @@ final class HighWatermarkOnlyGrows extends Invariant {
     @Override
     void onHighWatermark(Replica replica, long before) {
         long now = replica.log().highWatermark();
-        if (now < before && !hasMissedACompaction(replica, before) && !isStartingFromTier(replica, before)) {
+        if (now < before
+                && !hasMissedACompaction(replica, before)
+                && !isStartingFromTier(replica, before)
+                && !isCopiedAnew(replica)) {
             violated("the high watermark of the " + replica + " went from " + before + " to " + now);
         }
     }
@@ -28,6 +31,20 @@ final class HighWatermarkOnlyGrows extends Invariant {
      */
     private static boolean isStartingFromTier(Replica replica, long highWatermark) {
         return highWatermark <= replica.history().highestLocalStart && isOutOfSync(replica);
+    }
+
+    /** The target of a reassignment empties a compacted log that may have missed tombstones. It learns of a cancellation late. */
+    private boolean isCopiedAnew(Replica replica) {
+        PartitionHistory history = replica.history();
+        if (!CompactedKeepsTheNewest.isCompacted(history.partition)
+                || !isOutOfSync(replica)
+                || !histories.exists(history)) {
+            return false;
+        }
+        var assignment =
+                histories.topics().get(history.partition.topic()).partitions().get(history.partition.partition());
+        return assignment.addingReplicas().contains(replica.brokerId())
+                || !assignment.replicas().contains(replica.brokerId());
     }
 
     private static boolean isOutOfSync(Replica replica) {

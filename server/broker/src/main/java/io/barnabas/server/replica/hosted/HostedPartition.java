@@ -19,7 +19,9 @@ import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A partition that this broker hosts, with its owner, its waiting requests and its listener. */
@@ -50,6 +52,8 @@ public final class HostedPartition implements OwnedPartition {
     private volatile @Nullable List<Integer> addedReplicas;
     /** Why its log could not be opened for its last role or has failed since, or null. */
     private volatile @Nullable ApiException logFailure;
+
+    private volatile IntFunction<CompletableFuture<Boolean>> wholeQuery = OwnedPartition.super::isWholeOn;
 
     /**
      * @param owner runs the partition's events
@@ -213,10 +217,19 @@ public final class HostedPartition implements OwnedPartition {
         return addedReplicas != null;
     }
 
-    /** Whether a reassignment brings the partition to that broker. */
+    @Override
     public boolean isAdding(int brokerId) {
         List<Integer> added = addedReplicas;
         return added != null && added.contains(brokerId);
+    }
+
+    public void setWholeQuery(IntFunction<CompletableFuture<Boolean>> query) {
+        wholeQuery = query;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isWholeOn(int brokerId) {
+        return wholeQuery.apply(brokerId);
     }
 
     /** Reports the growth of the producer state after appends. */

@@ -1,9 +1,11 @@
 package io.barnabas.server.replica.hosted;
 
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.partition.Partition;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.producer.VerificationGuard;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,16 @@ public interface OwnedPartition {
      * truncation. Fetch sessions do not read an idle partition without it. Thread-safe.
      */
     default void onFetchChange() {}
+
+    /** Whether a reassignment brings the partition to that broker. Thread-safe. */
+    default boolean isAdding(int brokerId) {
+        return false;
+    }
+
+    /** Asks whether the replica on that broker has no gaps and no known corruption. It fails without a response. Thread-safe. */
+    default CompletableFuture<Boolean> isWholeOn(int brokerId) {
+        return CompletableFuture.failedFuture(Errors.BROKER_NOT_AVAILABLE.exception());
+    }
 
     /** Called after records were copied from the leader. */
     default void onReplicated(int bytes) {}

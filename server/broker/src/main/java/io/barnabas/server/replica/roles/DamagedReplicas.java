@@ -98,6 +98,7 @@ public final class DamagedReplicas {
      */
     PartitionLog logFor(HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog log) {
         TopicPartition tp = hosted.partition().topicPartition();
+        hosted.setWholeQuery(broker -> requireNonNull(others).isWhole(broker, tp));
         LogRepair repair = logs.repair(tp).orElse(null);
         if (repair != null) {
             markIfReplaced(tp, topicId, repair);

@@ -38,11 +38,14 @@ public final class OtherReplicas implements DamagedReplicas.Others {
                         .setPartitionIndex(tp.partition())
                         .setTimestamp(OffsetQuery.MAX_TIMESTAMP)));
         return brokers.send(
-                broker,
-                new ListOffsetsRequestData().setReplicaId(DEBUGGING_CONSUMER).setTopics(List.of(topic)),
-                WITH_MAX_TIMESTAMP,
-                (ListOffsetsResponseData response) ->
-                        has(response.topics().get(0).partitions().get(0).errorCode()));
+                        broker,
+                        new ListOffsetsRequestData()
+                                .setReplicaId(DEBUGGING_CONSUMER)
+                                .setTopics(List.of(topic)),
+                        WITH_MAX_TIMESTAMP,
+                        (ListOffsetsResponseData response) ->
+                                response.topics().get(0).partitions().get(0).errorCode())
+                .thenApply(OtherReplicas::has);
     }
 
     @Override
@@ -54,16 +57,17 @@ public final class OtherReplicas implements DamagedReplicas.Others {
                         .setFetchOffset(offset)
                         .setPartitionMaxBytes(1)));
         return brokers.send(
-                broker,
-                new FetchRequestData().setTopics(List.of(topic)),
-                FETCH_BY_NAME,
-                (FetchResponseData response) ->
-                        has(response.responses().get(0).partitions().get(0).errorCode()));
+                        broker,
+                        new FetchRequestData().setTopics(List.of(topic)),
+                        FETCH_BY_NAME,
+                        (FetchResponseData response) ->
+                                response.responses().get(0).partitions().get(0).errorCode())
+                .thenApply(OtherReplicas::has);
     }
 
     /**
      * Whether this error code means that the replica has the records. It throws a retriable error. A replica that will never tell, for
-     * example without the permission, counts as whole. So its records are kept.
+     * example without the permission, counts as whole.
      */
     private static boolean has(short errorCode) {
         Errors error = Errors.forCode(errorCode);

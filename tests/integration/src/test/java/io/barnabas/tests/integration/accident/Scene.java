@@ -25,7 +25,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.MemoryRecords;
@@ -109,13 +108,7 @@ final class Scene implements AutoCloseable {
     /** Reassigns partition 0. */
     void move(Integer... replicas) {
         try (ClusterAdmin admin = new ClusterAdmin(cluster)) {
-            var target = Optional.of(new NewPartitionReassignment(List.of(replicas)));
-            ClusterAdmin.get(admin.admin()
-                    .alterPartitionReassignments(Map.of(new TopicPartition(TOPIC, 0), target))
-                    .all());
-            Await.until("the move ends", LIMIT, () -> ClusterAdmin.get(
-                            admin.admin().listPartitionReassignments().reassignments())
-                    .isEmpty());
+            admin.move(new TopicPartition(TOPIC, 0), replicas);
         }
     }
 

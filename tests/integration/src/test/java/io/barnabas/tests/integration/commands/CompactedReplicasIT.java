@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class CompactedReplicasIT {
     private static final String TOPIC = "customers";
+    private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
     private static final Map<String, String> EAGER_COMPACTION = Map.of(
             "cleanup.policy",
             "compact,delete",
@@ -53,7 +54,7 @@ class CompactedReplicasIT {
     final ClusterLogs logs = new ClusterLogs();
 
     @Test
-    void shouldNameTheReplicaThatMissedATombstone() throws Exception {
+    void shouldNameTheReplicaThatMissedATombstoneUntilAReassignmentCopiesItAnew() throws Exception {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster cluster = logs.of(
                         new BrokerCluster(work, zooKeeper, 2, "log.cleaner.backoff.ms=100", "min.insync.replicas=1"));
@@ -69,7 +70,7 @@ class CompactedReplicasIT {
             producer.send(new ProducerRecord<>(TOPIC, "bob", "address"));
             producer.send(new ProducerRecord<>(TOPIC, "alice", "address")).get();
             ClusterAdmin.get(admin.admin()
-                    .deleteRecords(Map.of(new TopicPartition(TOPIC, 0), RecordsToDelete.beforeOffset(1)))
+                    .deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(1)))
                     .all());
             assertVerdict(cluster, 0, "Compacted partitions: 1 the same, 0 different, 0 not compared.");
 
@@ -99,6 +100,18 @@ class CompactedReplicasIT {
 
             // Then
             assertVerdict(cluster, 1, "customers-0:   \"alice\": no value on [1], offset 1 on [2]");
+
+            // When: the replica is removed while its broker is down, and a reassignment finds its old log
+            cluster.broker(2).terminate();
+            admin.move(PARTITION, 1);
+            producer.send(new ProducerRecord<>(TOPIC, "filler", "x")).get();
+            cluster.broker(2).start(Product.BARNABAS);
+            admin.awaitBrokers(1, 2);
+            admin.move(PARTITION, 1, 2);
+            admin.awaitInSync(TOPIC, 2);
+
+            // Then
+            assertVerdict(cluster, 0, "Compacted partitions: 1 the same, 0 different, 0 not compared.");
         }
     }
 
