@@ -190,19 +190,28 @@ public final class FollowerLog {
                 && role.leaderId() != partition.copySource
                 && !role.isr().contains(partition.localBrokerId())
                 && log.config().compact()
-                && log.logStartOffset() < log.logEndOffset()
+                && log.logEndOffset() > 0
                 && log.logEndOffset() < leaderHighWatermark;
     }
 
-    /** Deletes all records without setting them aside, after {@link #mustCopyAnew}. */
-    public void truncateToStart() {
+    /**
+     * Empties the log after {@link #mustCopyAnew}. It deletes the records only if the leader has them all, and so does an ISR of at least
+     * two and at least min.insync.replicas. Otherwise it sets them aside.
+     */
+    public void truncateToStart(boolean leaderIsWhole) {
         assert partition.isOnOwner();
-        long start = logStartOffset();
+        PartitionLog log = partition.log();
+        long start = log.logStartOffset();
+        int inSync = partition.state() instanceof Follower role ? role.isr().size() : 0;
+        if (!leaderIsWhole || inSync < Math.max(2, log.config().minInSyncReplicas())) {
+            log.doubtTail();
+            log.setAsideFrom(start);
+        }
         // From the end backwards first, so that a crash leaves a prefix.
-        partition.log().truncateTo(start);
+        log.truncateTo(start);
         if (start > 0) {
             // That has reopened the transactions that span the start, whose markers the leader may have dropped.
-            partition.log().truncateFullyAndStartAt(start);
+            log.truncateFullyAndStartAt(start);
         }
     }
 

@@ -192,6 +192,10 @@ public final class Partition {
         if (current.isNewerThan(leaderAndIsr.leaderEpoch(), leaderAndIsr.partitionEpoch())) {
             return false;
         }
+        if (fenced && leaderAndIsr.leaderEpoch() != current.leaderEpoch()) {
+            // The reassignment may have been cancelled and begun again while this broker had no session.
+            copySource = -1;
+        }
         takeLog(newLog, leaderAndIsr);
         state = current.toFollower(leaderAndIsr);
         return true;

@@ -128,7 +128,7 @@ public final class Broker {
         this.dynamicConfig = new DynamicBrokerConfig(brokerId, brokerConfigs, executors.scheduler());
         this.quotas = quotas();
         this.fetchers = new LeaderFetchers(
-                FetcherConfig.of(brokerId, config),
+                FetcherConfig.of(brokerId, () -> dynamicConfig.current().effective()),
                 new LeaderFetchers.Ports(
                         ports.links(),
                         this::endPointOf,

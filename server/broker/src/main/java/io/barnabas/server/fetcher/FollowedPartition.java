@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
 final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.ReplicaFetcherThread");
 
+    /** The responses that are dropped while the leader does not say whether its log is whole. They take 15 s by default. */
+    static final int MAX_LEADER_CHECKS = 20;
+
     /** The next request that the partition needs. */
     enum Phase {
         /** Requests the leader's end offset of the log's latest leader epoch (OffsetForLeaderEpoch). */
@@ -84,7 +87,9 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     /** Whether the leader has no epoch to compare the log with. It would refuse every fetch that names one. */
     private boolean leaderLacksEpochs;
 
-    private CompletableFuture<Boolean> leaderIsWhole;
+    private CompletableFuture<Boolean> leaderCheck;
+    private int leaderChecks;
+    private boolean leaderIsWhole;
 
     /** Whether the log is yet to be emptied. It stays set if a full disk interrupts that. */
     private boolean copiesAnew;
@@ -217,22 +222,27 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     }
 
     /**
-     * Decides whether the response makes a reassignment copy the log anew. That needs a leader without gaps, because this log may be the
+     * Decides whether the response makes a reassignment copy the log anew. It does not if the leader has gaps, because this log may be the
      * last one with their records.
      *
      * @return true if the response must be dropped, because the leader has not answered that question yet
      */
     boolean awaitsLeaderCheck(PartitionData data) {
-        if (matched || copiesAnew || isDiverging(data) || !isBeingAdded() || !log.mustCopyAnew(data.highWatermark())) {
+        if (matched || copiesAnew || isDiverging(data) || !isBeingAdded()) {
             return false;
         }
-        if (leaderIsWhole == null || leaderIsWhole.isCompletedExceptionally()) {
-            leaderIsWhole = owned.isWholeOn(owned.partition().state().leaderId());
+        if (!fetcher.holdsTombstones() || !log.mustCopyAnew(data.highWatermark())) {
+            return false;
         }
-        if (!leaderIsWhole.isDone() || leaderIsWhole.isCompletedExceptionally()) {
+        if (leaderCheck == null || leaderCheck.isCompletedExceptionally()) {
+            leaderCheck = owned.isWholeOn(owned.partition().state().leaderId());
+        }
+        boolean isAnswered = leaderCheck.isDone() && !leaderCheck.isCompletedExceptionally();
+        if (!isAnswered && leaderChecks++ < MAX_LEADER_CHECKS) {
             return true;
         }
-        copiesAnew = leaderIsWhole.join();
+        leaderIsWhole = isAnswered && leaderCheck.join();
+        copiesAnew = leaderIsWhole || !isAnswered;
         if (!copiesAnew) {
             LOG.warn(
                     "The reassignment continues the old log of {}, because the leader's is damaged. Deleted keys may come"
@@ -399,7 +409,8 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         LOG.info(
                 "The reassignment copies {} from its start, because its log may have missed tombstones",
                 topicPartition);
-        log.truncateToStart();
+        log.truncateToStart(leaderIsWhole);
+        log.onMatched(isBeingAdded());
         copiesAnew = false;
     }
 
@@ -473,6 +484,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     private void settleLeaderStart() {
         if (leaderOffset > log.logEndOffset()) {
             truncation = log.truncateFullyAndStartAt(leaderOffset);
+            log.onMatched(isBeingAdded());
         }
         phase = Phase.FETCHING;
     }

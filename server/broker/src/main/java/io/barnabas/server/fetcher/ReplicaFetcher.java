@@ -112,6 +112,10 @@ final class ReplicaFetcher {
         return config.versions();
     }
 
+    boolean holdsTombstones() {
+        return config.holdsTombstones().getAsBoolean();
+    }
+
     // ---------------------------------------------------------------- from any thread
 
     /** The threads on which the partition's appends wait for the disk now, or null if they do not wait. */

@@ -54,6 +54,8 @@ final class FetcherFixture {
     /** The ISR of the next roles. */
     List<Integer> isr = List.of(1, 2);
 
+    boolean holdsTombstones = true;
+
     FetcherFixture() {
         this(NEWEST, 1, FollowerThrottle.NONE);
     }
@@ -72,7 +74,7 @@ final class FetcherFixture {
                         metrics));
     }
 
-    static FetcherConfig config(FetcherVersions versions, int numFetchers) {
+    private FetcherConfig config(FetcherVersions versions, int numFetchers) {
         return new FetcherConfig(
                 BROKER,
                 versions,
@@ -86,7 +88,8 @@ final class FetcherFixture {
                         500,
                         BACKOFF_MS,
                         30_000,
-                        RECEIVE_BUFFER_BYTES));
+                        RECEIVE_BUFFER_BYTES),
+                () -> holdsTombstones);
     }
 
     static EndPoint endPoint(int port) {

@@ -8,6 +8,7 @@ import static io.barnabas.server.fetcher.FetcherFixture.response;
 import static io.barnabas.server.fetcher.LeaderFetchersTest.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.message.ListOffsetsRequestData;
@@ -54,6 +55,7 @@ class TruncationTest {
         "an old log, 9, 0",
         "no reassignment, 9, 2",
         "no compaction, 9, 2",
+        "no holds, 9, 2",
         "in the ISR, 9, 2",
         "all committed records, 2, 2"
     })
@@ -63,7 +65,8 @@ class TruncationTest {
         InMemoryLog log = (InMemoryLog) replica.log;
         replica.isAdding = !what.equals("no reassignment");
         log.deletable(what.equals("no compaction"));
-        broker.isr = what.equals("in the ISR") ? List.of(1, 2) : List.of(2);
+        broker.holdsTombstones = !what.equals("no holds");
+        broker.isr = what.equals("in the ISR") ? List.of(1, 2) : List.of(2, 3);
         broker.follow(0, 2, 1);
 
         // When
@@ -75,8 +78,63 @@ class TruncationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1", "3, 0"})
-    void shouldGoOnWithTheCopyOfACompactedLogOnlyFromTheSameLeader(int nextLeader, long next) {
+    @CsvSource({"1, 1", "2, 3"})
+    void shouldSetAnOldCompactedLogAsideWhileTooFewReplicasAreInSync(int inSync, int minimum) {
+        // Given
+        InMemoryLog log = (InMemoryLog) targetWithTwoRecords().log;
+        log.minInSyncReplicas(minimum);
+        broker.isr = List.of(2, 3).subList(0, inSync);
+        broker.follow(0, 2, 1);
+
+        // When
+        broker.link().respond(response(data(0, 9, MemoryRecords.EMPTY)));
+
+        // Then
+        assertEquals(List.of(0L), log.setAside());
+        assertTrue(log.isTailInDoubt(), "also the records above its high watermark");
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
+    }
+
+    @Test
+    void shouldSetAnOldCompactedLogAsideIfTheLeaderNeverSaysWhetherItHasGaps() {
+        // Given
+        Owned replica = targetWithTwoRecords();
+        replica.leaderIsWhole = CompletableFuture.failedFuture(Errors.UNKNOWN_SERVER_ERROR.exception());
+        broker.follow(0, 2, 1);
+
+        // When
+        for (int i = 0; i <= FollowedPartition.MAX_LEADER_CHECKS; i++) {
+            assertEquals(2, replica.log.logEndOffset());
+            broker.link().respond(response(data(0, 9, MemoryRecords.EMPTY)).setSessionId(0));
+            broker.loop.advance(FetcherFixture.BACKOFF_MS);
+        }
+
+        // Then
+        assertEquals(List.of(0L), ((InMemoryLog) replica.log).setAside());
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
+    }
+
+    /** A crash between the two truncations leaves an empty log with the open transactions of its old records. */
+    @Test
+    void shouldBeginAnEmptyCompactedLogAboveOffsetZeroAnewButOnlyOnce() {
+        // Given
+        Owned replica = targetWithTwoRecords();
+        replica.log.truncateFullyAndStartAt(5);
+        broker.follow(0, 2, 1);
+
+        // When
+        broker.link().respond(response(data(0, 9, records(5, 0, "f"))));
+        assertEquals(5, replica.log.logEndOffset());
+        broker.link().respond(response(data(0, 9, records(5, 0, "f"))));
+
+        // Then
+        assertEquals(6, replica.log.logEndOffset());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, false, 2, 1", "2, true, 1, 1", "2, true, 2, 0", "3, false, 2, 0"})
+    void shouldGoOnWithTheCopyOfACompactedLogOnlyIfItsLeaderHasHeldTombstonesThroughout(
+            int nextLeader, boolean lostSession, int nextEpoch, long next) {
         // Given
         Owned replica = targetWithTwoRecords();
         broker.follow(0, 2, 1);
@@ -87,7 +145,8 @@ class TruncationTest {
         // When
         broker.fetchers.unfollow(orders(0));
         broker.loop.run();
-        broker.follow(0, nextLeader, 2);
+        replica.partition.setFenced(lostSession);
+        broker.follow(0, nextLeader, nextEpoch);
         assertEquals(List.of("orders-0@1"), broker.link().requested());
         broker.link().respond(response(data(0, 9, MemoryRecords.EMPTY)));
 

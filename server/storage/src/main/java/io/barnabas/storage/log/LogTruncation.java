@@ -110,7 +110,7 @@ public final class LogTruncation {
                 throw new ApiException(Errors.KAFKA_STORAGE_ERROR, tail.directory() + " is being rewritten");
             }
             LOG.warn(
-                    "{} Set the offsets {} to {} aside in {}. The leader lacks them, but they may have been"
+                    "{} Set the offsets {} to {} aside in {}. The leader may lack them, and they may have been"
                             + " acknowledged (high watermark {}). See \"Stray logs\" in docs/storage.md",
                     local.logIdent(),
                     from,

@@ -37,6 +37,7 @@ final class HighWatermarkOnlyGrows extends Invariant {
     private boolean isCopiedAnew(Replica replica) {
         PartitionHistory history = replica.history();
         if (!CompactedKeepsTheNewest.isCompacted(history.partition)
+                || replica.log().highWatermark() > replica.log().logStartOffset()
                 || !isOutOfSync(replica)
                 || !histories.exists(history)) {
             return false;

@@ -42,7 +42,7 @@ public interface OwnedPartition {
         return false;
     }
 
-    /** Asks whether the replica on that broker has no gaps and no known corruption. It fails without a response. Thread-safe. */
+    /** Asks whether the replica on that broker has no gaps and no known corruption. It fails without a clear answer. Thread-safe. */
     default CompletableFuture<Boolean> isWholeOn(int brokerId) {
         return CompletableFuture.failedFuture(Errors.BROKER_NOT_AVAILABLE.exception());
     }

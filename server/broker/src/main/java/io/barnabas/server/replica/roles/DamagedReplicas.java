@@ -59,6 +59,8 @@ public final class DamagedReplicas {
     interface Others {
         CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp);
 
+        CompletableFuture<Boolean> isProvedWhole(int broker, TopicPartition tp);
+
         CompletableFuture<Boolean> hasOffset(int broker, TopicPartition tp, long offset);
     }
 
@@ -98,7 +100,7 @@ public final class DamagedReplicas {
      */
     PartitionLog logFor(HostedPartition hosted, Uuid topicId, LeaderAndIsrState role, PartitionLog log) {
         TopicPartition tp = hosted.partition().topicPartition();
-        hosted.setWholeQuery(broker -> requireNonNull(others).isWhole(broker, tp));
+        hosted.setWholeQuery(broker -> requireNonNull(others).isProvedWhole(broker, tp));
         LogRepair repair = logs.repair(tp).orElse(null);
         if (repair != null) {
             markIfReplaced(tp, topicId, repair);

@@ -32,20 +32,33 @@ public final class OtherReplicas implements DamagedReplicas.Others {
     /** Whether the replica on that broker has no gaps and no known corruption. Only such a log knows its largest time stamp. */
     @Override
     public CompletableFuture<Boolean> isWhole(int broker, TopicPartition tp) {
+        return searchLargestTimestamp(broker, tp).thenApply(OtherReplicas::has);
+    }
+
+    /** As {@link #isWhole}, for a caller that deletes records. It fails with any error that does not tell. */
+    @Override
+    public CompletableFuture<Boolean> isProvedWhole(int broker, TopicPartition tp) {
+        return searchLargestTimestamp(broker, tp).thenApply(errorCode -> {
+            Errors error = Errors.forCode(errorCode);
+            if (error != Errors.NONE && error != Errors.KAFKA_STORAGE_ERROR) {
+                throw error.exception();
+            }
+            return error == Errors.NONE;
+        });
+    }
+
+    private CompletableFuture<Short> searchLargestTimestamp(int broker, TopicPartition tp) {
         ListOffsetsTopic topic = new ListOffsetsTopic()
                 .setName(tp.topic())
                 .setPartitions(List.of(new ListOffsetsPartition()
                         .setPartitionIndex(tp.partition())
                         .setTimestamp(OffsetQuery.MAX_TIMESTAMP)));
         return brokers.send(
-                        broker,
-                        new ListOffsetsRequestData()
-                                .setReplicaId(DEBUGGING_CONSUMER)
-                                .setTopics(List.of(topic)),
-                        WITH_MAX_TIMESTAMP,
-                        (ListOffsetsResponseData response) ->
-                                response.topics().get(0).partitions().get(0).errorCode())
-                .thenApply(OtherReplicas::has);
+                broker,
+                new ListOffsetsRequestData().setReplicaId(DEBUGGING_CONSUMER).setTopics(List.of(topic)),
+                WITH_MAX_TIMESTAMP,
+                (ListOffsetsResponseData response) ->
+                        response.topics().get(0).partitions().get(0).errorCode());
     }
 
     @Override
@@ -67,7 +80,7 @@ public final class OtherReplicas implements DamagedReplicas.Others {
 
     /**
      * Whether this error code means that the replica has the records. It throws a retriable error. A replica that will never tell, for
-     * example without the permission, counts as whole.
+     * example without the permission, counts as whole. So its records are kept.
      */
     private static boolean has(short errorCode) {
         Errors error = Errors.forCode(errorCode);

@@ -66,6 +66,11 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     }
 
     @Override
+    public CompletableFuture<Boolean> isProvedWhole(int broker, TopicPartition tp) {
+        return isWhole(broker, tp);
+    }
+
+    @Override
     public CompletableFuture<Boolean> hasOffset(int broker, TopicPartition tp, long offset) {
         return otherRuns ? CompletableFuture.completedFuture(otherHasStart) : new CompletableFuture<>();
     }

@@ -78,6 +78,11 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     }
 
     @Override
+    public CompletableFuture<Boolean> isProvedWhole(int broker, TopicPartition tp) {
+        return isWhole(broker, tp);
+    }
+
+    @Override
     public CompletableFuture<Boolean> hasOffset(int broker, TopicPartition tp, long offset) {
         return isWhole(broker, tp);
     }

@@ -88,7 +88,7 @@ class CompactedReplicasIT {
                                 "30000")
                         .said("customers-0 holds ");
             });
-            switchHoldsOff(admin);
+            switchHolds(admin, false);
             Await.until("the tombstone is gone", Duration.ofMinutes(2), () -> {
                 producer.send(new ProducerRecord<>(TOPIC, "filler", "x")).get();
                 return Events.read(cluster.broker(1).address(), TOPIC).get(0).stream()
@@ -103,6 +103,7 @@ class CompactedReplicasIT {
 
             // When: the replica is removed while its broker is down, and a reassignment finds its old log
             cluster.broker(2).terminate();
+            switchHolds(admin, true);
             admin.move(PARTITION, 1);
             producer.send(new ProducerRecord<>(TOPIC, "filler", "x")).get();
             cluster.broker(2).start(Product.BARNABAS);
@@ -112,15 +113,17 @@ class CompactedReplicasIT {
 
             // Then
             assertVerdict(cluster, 0, "Compacted partitions: 1 the same, 0 different, 0 not compared.");
+            // A lone leader is no proof that the old log is needless.
+            cluster.broker(2).process().awaitLine("Set the offsets 1 to ", LocalCluster.START_LIMIT);
         }
     }
 
-    private static void switchHoldsOff(ClusterAdmin admin) {
-        var off = new AlterConfigOp(
-                new ConfigEntry("barnabas.log.cleaner.hold.enable", "false"), AlterConfigOp.OpType.SET);
+    private static void switchHolds(ClusterAdmin admin, boolean on) {
+        var change = new AlterConfigOp(
+                new ConfigEntry("barnabas.log.cleaner.hold.enable", Boolean.toString(on)), AlterConfigOp.OpType.SET);
         var allBrokers = new ConfigResource(ConfigResource.Type.BROKER, "");
         ClusterAdmin.get(admin.admin()
-                .incrementalAlterConfigs(Map.of(allBrokers, List.of(off)))
+                .incrementalAlterConfigs(Map.of(allBrokers, List.of(change)))
                 .all());
     }
 
