@@ -3,6 +3,7 @@ package io.barnabas.storage.log;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.Uuid;
+import io.barnabas.common.record.FileBatchCursor;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
@@ -55,6 +56,13 @@ final class StrayTail {
     /** Creates the directory, with a copy from the one segment that stays in the log. The log does not change. */
     void create() throws IOException {
         assert local.holdsLock();
+        LogDir dir = local.logDir();
+        LogSegment segment = requireNonNull(local.segments().floor(offset));
+        FileBatchCursor first = segment.translateOffset(offset);
+        if (first != null && !dir.space().hasRoomFor(segment.size() - first.position())) {
+            // Otherwise each retry would fill the volume for the other logs.
+            throw dir.full("Cannot set records of " + local.topicPartition() + " aside", null);
+        }
         boolean isNew = !Files.exists(directory);
         try {
             Files.createDirectories(directory);
@@ -63,12 +71,10 @@ final class StrayTail {
                 metadata.write(topicId.get());
                 metadata.flush();
             }
-            LogDir dir = local.logDir();
             // The file of an earlier attempt has this key, and perhaps a newer one that its segments need.
             if (key != null && !Files.exists(directory.resolve(TopicKeyFile.NAME))) {
                 dir.keys().store(dir, directory, key);
             }
-            LogSegment segment = requireNonNull(local.segments().floor(offset));
             SegmentTail.copy(
                     segment,
                     offset,

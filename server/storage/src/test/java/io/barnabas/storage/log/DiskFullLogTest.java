@@ -90,6 +90,20 @@ class DiskFullLogTest {
     }
 
     @Test
+    void shouldNotBeginToSetRecordsAsideThatDoNotFit() {
+        // Given
+        log.doubtTail();
+        room(16 * MIB + log.size() - 1);
+
+        // When / Then
+        assertThrows(DiskFullException.class, () -> log.setAsideFrom(0));
+        assertEquals(1L, log.logEndOffset());
+        room(16 * MIB + log.size());
+        log.setAsideFrom(0);
+        assertEquals(0L, log.logEndOffset());
+    }
+
+    @Test
     void shouldCheckTheVolumeAgainWhenAppendsHaveUsedTheSpaceAboveTheReserve() {
         // Given space for one batch at the last check
         room(64 * MIB + log.size());
