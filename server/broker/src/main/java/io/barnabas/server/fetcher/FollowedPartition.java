@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   TRUNCATING -- the leader said where its epoch ends --&gt; FETCHING &lt;--&gt; SEEKING_END, SEEKING_START (out of range)
- *                                                         FETCHING &lt;--&gt; RESTORING (moved to tiered storage)
+ *                                                         FETCHING &lt;--&gt; RESTORING (moved to tiered storage, or copied anew)
  *                                                         FETCHING --&gt; TRUNCATING (the leader may keep no epochs)
  *        any state -- epoch fenced, disk failed, role changed --&gt; STOPPED, until there is a new role
  * </pre>
@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.ReplicaFetcherThread");
 
-    /** The responses that are dropped while the leader does not say whether its log is whole. They take 15 s by default. */
-    static final int MAX_LEADER_CHECKS = 20;
+    /** The responses that are dropped while the leader does not say whether its log is whole. They take 24 s by default. */
+    static final int MAX_LEADER_CHECKS = ReplicaFetcher.FAILURES_UNTIL_STUCK - 1;
 
     /** The next request that the partition needs. */
     enum Phase {
@@ -44,10 +44,18 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         SEEKING_END,
         /** Requests the leader's log start offset (ListOffsets), which may be above this log's end. */
         SEEKING_START,
-        /** Needs no request while it reads its leader epochs and producers from tiered storage (KIP-405). */
+        /** Needs no request while it reads its leader epochs and producers from tiered storage (KIP-405), or empties its log. */
         RESTORING,
         /** Needs no request until there is a new role. */
         STOPPED
+    }
+
+    /** What the target of a reassignment does with the records that it has. */
+    enum OldLog {
+        CONTINUE,
+        /** Drops the response, because the leader has not said yet whether it has gaps. */
+        WAIT,
+        EMPTY
     }
 
     /** The work of the next event that the partition's owner runs. */
@@ -90,9 +98,6 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     private CompletableFuture<Boolean> leaderCheck;
     private int leaderChecks;
     private boolean leaderIsWhole;
-
-    /** Whether the log is yet to be emptied. It stays set if a full disk interrupts that. */
-    private boolean copiesAnew;
 
     private Task task = Task.BEGIN;
     private PartitionData response;
@@ -212,44 +217,43 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         response = data;
         if (isDiverging(data)) {
             hand(Task.DIVERGENCE);
-        } else if (mayDivergeUnseen(data)) {
-            hand(Task.RESTART);
-        } else if (copiesAnew) {
-            hand(Task.COPY_ANEW);
         } else {
-            hand(Task.APPEND);
+            hand(mayDivergeUnseen(data) ? Task.RESTART : Task.APPEND);
         }
     }
 
     /**
      * Decides whether the response makes a reassignment copy the log anew. It does not if the leader has gaps, because this log may be the
      * last one with their records.
-     *
-     * @return true if the response must be dropped, because the leader has not answered that question yet
      */
-    boolean awaitsLeaderCheck(PartitionData data) {
-        if (matched || copiesAnew || isDiverging(data) || !isBeingAdded()) {
-            return false;
+    OldLog checkOldLog(PartitionData data) {
+        if (matched || isDiverging(data) || !isBeingAdded()) {
+            return OldLog.CONTINUE;
         }
         if (!fetcher.holdsTombstones() || !log.mustCopyAnew(data.highWatermark())) {
-            return false;
+            return OldLog.CONTINUE;
         }
         if (leaderCheck == null || leaderCheck.isCompletedExceptionally()) {
             leaderCheck = owned.isWholeOn(owned.partition().state().leaderId());
         }
-        boolean isAnswered = leaderCheck.isDone() && !leaderCheck.isCompletedExceptionally();
-        if (!isAnswered && leaderChecks++ < MAX_LEADER_CHECKS) {
-            return true;
+        if (!leaderCheck.isDone() || leaderCheck.isCompletedExceptionally()) {
+            return leaderChecks++ < MAX_LEADER_CHECKS ? OldLog.WAIT : OldLog.EMPTY;
         }
-        leaderIsWhole = isAnswered && leaderCheck.join();
-        copiesAnew = leaderIsWhole || !isAnswered;
-        if (!copiesAnew) {
-            LOG.warn(
-                    "The reassignment continues the old log of {}, because the leader's is damaged. Deleted keys may come"
-                            + " back: run kafka-replica-verification.sh --compacted afterwards",
-                    topicPartition);
+        leaderIsWhole = leaderCheck.join();
+        if (leaderIsWhole) {
+            return OldLog.EMPTY;
         }
-        return false;
+        LOG.warn(
+                "The reassignment continues the old log of {}, because the leader's is damaged. Deleted keys may come"
+                        + " back: run kafka-replica-verification.sh --compacted afterwards",
+                topicPartition);
+        return OldLog.CONTINUE;
+    }
+
+    /** Empties the log for a reassignment. {@link ReplicaFetcher#onRestored} follows. */
+    void beginCopyAnew() {
+        phase = Phase.RESTORING;
+        hand(Task.COPY_ANEW);
     }
 
     private boolean isBeingAdded() {
@@ -374,7 +378,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
             }
             if (current == Task.BEGIN) {
                 fetcher.add(this);
-            } else if (current == Task.RESTORE) {
+            } else if (current == Task.RESTORE || current == Task.COPY_ANEW) {
                 fetcher.onRestored(this);
             } else {
                 fetcher.onApplied();
@@ -409,9 +413,9 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         LOG.info(
                 "The reassignment copies {} from its start, because its log may have missed tombstones",
                 topicPartition);
+        phase = Phase.FETCHING;
         log.truncateToStart(leaderIsWhole);
         log.onMatched(isBeingAdded());
-        copiesAnew = false;
     }
 
     /**

@@ -392,11 +392,17 @@ final class ReplicaFetcher {
             if (bytes > 0 && throttle.isThrottled(partition.topicPartition())) {
                 throttle.record(bytes);
             }
-            if (partition.awaitsLeaderCheck(response)) {
-                delay(partition, Errors.LEADER_NOT_AVAILABLE);
-            } else {
-                touch(partition);
-                partition.append(response);
+            switch (partition.checkOldLog(response)) {
+                case CONTINUE -> {
+                    touch(partition);
+                    partition.append(response);
+                }
+                case WAIT -> delay(partition, Errors.LEADER_NOT_AVAILABLE);
+                case EMPTY -> {
+                    // That can copy a whole segment, for which the other partitions must not wait.
+                    session.remove(partition);
+                    partition.beginCopyAnew();
+                }
             }
         } else {
             partition.onNoNews(response);
@@ -431,7 +437,7 @@ final class ReplicaFetcher {
         });
     }
 
-    /** Continues with a partition whose owner has started its log from tiered storage, or has failed to. Called on any thread. */
+    /** Continues with a partition whose owner has emptied its log or started it from the tier, or has failed to. Called on any thread. */
     void onRestored(FollowedPartition partition) {
         command(() -> settle(partition));
     }

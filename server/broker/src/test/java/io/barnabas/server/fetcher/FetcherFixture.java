@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** Broker 1 with followers, and links on which the test plays the leader. */
@@ -128,6 +129,7 @@ final class FetcherFixture {
         int watermarkMoves;
         int fetchChanges;
         boolean isAdding;
+        Executor diskThread = Runnable::run;
         CompletableFuture<Boolean> leaderIsWhole = CompletableFuture.completedFuture(true);
 
         Owned(TopicPartition tp) {
@@ -156,7 +158,7 @@ final class FetcherFixture {
 
         @Override
         public void executeOnDiskThread(Runnable event) {
-            executeAlways(() -> ThreadRules.runBlocking(event));
+            diskThread.execute(() -> executeAlways(() -> ThreadRules.runBlocking(event)));
         }
 
         @Override

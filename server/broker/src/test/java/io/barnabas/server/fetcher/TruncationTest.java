@@ -114,6 +114,20 @@ class TruncationTest {
         assertEquals(List.of("orders-0@0"), broker.link().requested());
     }
 
+    @Test
+    void shouldFetchOtherPartitionsWhileAnOldCompactedLogIsEmptied() {
+        // Given
+        targetWithTwoRecords().diskThread = neverEnds -> {};
+        broker.become(orders(1), 2, 1, FetcherFixture.ORDERS);
+        broker.follow(0, 2, 1);
+
+        // When
+        broker.link().respond(response(data(0, 9, MemoryRecords.EMPTY), data(1, 1, records(0, 1, "a"))));
+
+        // Then
+        assertEquals(List.of("orders-1@1"), broker.link().requested());
+    }
+
     /** A crash between the two truncations leaves an empty log with the open transactions of its old records. */
     @Test
     void shouldBeginAnEmptyCompactedLogAboveOffsetZeroAnewButOnlyOnce() {
