@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +27,9 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 
 /** One ZooKeeper server, brokers of one product with a given heap, and the steps that days are made of. */
 final class Scene implements AutoCloseable {
@@ -106,7 +109,19 @@ final class Scene implements AutoCloseable {
         load.run();
         broker(1).terminate();
         broker(1).start(product);
+        // Apache's broker loads all logs before it reports its start, and ours afterwards. Neither wait counts against
+        // the retries.
+        awaitLogs(partitions);
         awaitCoordinators();
+    }
+
+    private void awaitLogs(int partitions) {
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        IntStream.range(0, partitions).forEach(i -> ends.put(new TopicPartition(Client.TOPIC, i), OffsetSpec.latest()));
+        Await.until("the logs are served", LIMIT, () -> {
+            ClusterAdmin.get(admin.admin().listOffsets(ends).all());
+            return true;
+        });
     }
 
     /** Lets the broker create or load its internal topics. Even a client with few retries waits for that. */
