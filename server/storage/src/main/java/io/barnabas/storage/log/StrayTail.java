@@ -59,11 +59,11 @@ final class StrayTail {
         LogDir dir = local.logDir();
         LogSegment segment = requireNonNull(local.segments().floor(offset));
         FileBatchCursor first = segment.translateOffset(offset);
-        if (first != null && !dir.space().hasRoomFor(segment.size() - first.position())) {
-            // Otherwise each retry would fill the volume for the other logs.
-            throw dir.full("Cannot set records of " + local.topicPartition() + " aside", null);
-        }
         boolean isNew = !Files.exists(directory);
+        // An old directory may have the partial copy of a killed broker, whose room the new copy reuses.
+        if (isNew && first != null) {
+            throwIfNoRoomFor(segment.size() - first.position());
+        }
         try {
             Files.createDirectories(directory);
             if (topicId.isPresent()) {
@@ -79,14 +79,22 @@ final class StrayTail {
                     segment,
                     offset,
                     directory,
-                    segment.isEncrypted() || local.config().encrypted() ? key : null);
+                    segment.isEncrypted() || local.config().encrypted() ? key : null,
+                    this::throwIfNoRoomFor);
             PlatformFiles.flushDirectory(directory);
             PlatformFiles.flushDirectory(dir.path());
-        } catch (IOException e) {
+        } catch (IOException | DiskFullException e) {
             if (isNew) {
                 PlatformFiles.deleteTree(directory);
             }
             throw e;
+        }
+    }
+
+    /** Keeps the copy from filling the volume. A rename or an fsync that then finds no room would take the log directory offline. */
+    private void throwIfNoRoomFor(long bytes) {
+        if (!local.logDir().space().hasRoomFor(bytes)) {
+            throw new DiskFullException("There is no room for " + bytes + " more bytes in " + directory, null);
         }
     }
 

@@ -10,6 +10,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.metrics.Timer;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.NoSpace;
 import io.barnabas.storage.space.Volume;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,7 @@ class DiskFullLogTest {
     private LogFixture fixture;
     private LogDir dir;
     private UnifiedLog log;
-    private long usable = 1000 * MIB;
+    private LongSupplier usable = () -> 1000 * MIB;
 
     @BeforeEach
     void setUp() throws IOException {
@@ -40,7 +42,7 @@ class DiskFullLogTest {
         Volume volume = new Volume() {
             @Override
             public long usableBytes() {
-                return usable;
+                return usable.getAsLong();
             }
 
             @Override
@@ -64,7 +66,7 @@ class DiskFullLogTest {
     }
 
     private void room(long bytes) {
-        usable = bytes;
+        usable = () -> bytes;
         dir.space().look();
     }
 
@@ -104,10 +106,53 @@ class DiskFullLogTest {
     }
 
     @Test
+    void shouldStopSettingRecordsAsideWhenOthersTakeTheRoom() throws IOException {
+        // Given room for one copy, and another writer that is as fast
+        log.appendAsLeader(fixture.batch(1, 900_000), 0, AppendContext.CLIENT);
+        log.doubtTail();
+        Path partial = partialCopy();
+        long before = 16 * MIB + log.size();
+        usable = () -> before - 2 * partial.toFile().length();
+
+        // When
+        assertThrows(DiskFullException.class, () -> log.setAsideFrom(0));
+
+        // Then
+        assertEquals(2L, log.logEndOffset());
+        assertFalse(Files.exists(partial.getParent()));
+        assertFalse(dir.space().isExhausted());
+        usable = () -> before - partial.toFile().length();
+        log.setAsideFrom(0);
+        assertEquals(0L, log.logEndOffset(), "alone, the copy fits");
+    }
+
+    @Test
+    void shouldReuseTheRoomOfACopyThatWasKilled() throws IOException {
+        // Given
+        log.doubtTail();
+        Path partial = partialCopy();
+        Files.createDirectory(partial.getParent());
+        Files.write(partial, new byte[10]);
+        long before = 16 * MIB + log.size();
+        usable = () -> before - partial.toFile().length();
+
+        // When
+        log.setAsideFrom(0);
+
+        // Then
+        assertEquals(0L, log.logEndOffset());
+    }
+
+    private Path partialCopy() throws IOException {
+        Path stray = new StrayTail(log.local, log.topicId(), 0).directory();
+        return LogFileNames.file(stray, 0, LogFileNames.LOG + LogFileNames.CLEANED);
+    }
+
+    @Test
     void shouldCheckTheVolumeAgainWhenAppendsHaveUsedTheSpaceAboveTheReserve() {
         // Given space for one batch at the last check
         room(64 * MIB + log.size());
-        usable = 60 * MIB;
+        usable = () -> 60 * MIB;
 
         // When / Then
         assertEquals(1L, append(1).firstOffset());

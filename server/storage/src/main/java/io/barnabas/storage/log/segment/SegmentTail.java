@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Saves the batches that a truncation removes from a segment in another directory. Indexes are left out, because a load rebuilds them. */
@@ -22,8 +23,10 @@ public final class SegmentTail {
      * complete. The bytes are not checked, so that a damaged batch does not prevent the truncation.
      *
      * @param key encrypts the copy; null for none
+     * @param checkRoom gets the number of bytes that are left before each write, and ends the copy if it throws
      */
-    public static void copy(LogSegment segment, long offset, Path directory, @Nullable TopicKey key)
+    public static void copy(
+            LogSegment segment, long offset, Path directory, @Nullable TopicKey key, LongConsumer checkRoom)
             throws IOException {
         FileBatchCursor first = segment.translateOffset(offset);
         if (first == null) {
@@ -38,6 +41,7 @@ public final class SegmentTail {
             copy.begin(key);
             ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
             for (long position = first.position(); position < segment.size(); position += CHUNK_BYTES) {
+                checkRoom.accept(segment.size() - position);
                 segment.records().readInto(chunk.clear(), (int) position);
                 copy.append(List.of(new MemoryRecords(chunk.flip())));
             }
