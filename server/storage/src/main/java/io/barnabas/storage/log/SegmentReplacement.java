@@ -67,6 +67,18 @@ public final class SegmentReplacement implements AutoCloseable {
     }
 
     /**
+     * Checks that a write leaves the last part of the volume's reserve free. A check at the start is not enough: others write too, and
+     * replaced segments are deleted only later.
+     *
+     * @throws DiskFullException if it does not
+     */
+    public void throwIfNoRoomFor(int bytes) {
+        if (!local.logDir().space().hasRoomFor(bytes)) {
+            throw local.logDir().full("Cannot copy a segment of " + local.topicPartition(), null);
+        }
+    }
+
+    /**
      * Runs the action under the log's lock.
      *
      * @throws ReplacementAbortedException if the cleaning was aborted; the action has not run

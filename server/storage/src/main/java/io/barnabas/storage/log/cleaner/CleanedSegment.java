@@ -67,6 +67,7 @@ final class CleanedSegment {
     private void append(ByteBuffer bytes) throws IOException {
         guard.throwIfAborted();
         guard.onIo(bytes.remaining());
+        guard.replacement().throwIfNoRoomFor(bytes.remaining());
         segment.append(List.of(new MemoryRecords(bytes.slice())));
     }
 }

@@ -99,6 +99,9 @@ public final class CleanerThread {
         } catch (ReplacementAbortedException e) {
             LOG.info("The cleaning for partition {} is aborted: {}", log.topicPartition(), e.getMessage());
             return false;
+        } catch (DiskFullException e) {
+            LOG.warn("The cleaning of {} begins again later. {}", log.topicPartition(), e.getMessage());
+            return false;
         } catch (ApiException e) {
             LOG.debug("The cleaning of {} ends with its log directory", log, e);
             return false;

@@ -75,6 +75,7 @@ public final class SegmentRewriter implements AutoCloseable {
      * @param onRemoved gets the number of records for each segment that is replaced
      * @throws ReplacementAbortedException if the log is being cleaned, truncated or closed, or the work is cancelled
      * @throws IOException if the disk fails, or has no space for the copy of a segment
+     * @throws io.barnabas.storage.log.DiskFullException if the space runs out during a copy
      */
     public Erased erase(
             RewritableLog log, KeyHashes keys, long endOffset, BooleanSupplier cancelled, LongConsumer onRemoved)
@@ -100,6 +101,7 @@ public final class SegmentRewriter implements AutoCloseable {
      *
      * @throws ReplacementAbortedException if the log is being cleaned, truncated or closed
      * @throws IOException if the disk fails, or has no space for the copy of a segment
+     * @throws io.barnabas.storage.log.DiskFullException if the space runs out during a copy
      */
     public boolean recode(RewritableLog log) throws IOException {
         log.encryption().updateKey();

@@ -18,6 +18,7 @@ import io.barnabas.common.record.KeyHashes;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.storage.log.DiskFullException;
 import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.RewrittenLogs;
 import io.barnabas.storage.log.SegmentReplacement;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -165,6 +167,28 @@ class SegmentRewriterTest {
         keyed.usableBytes++;
         erase(2);
 
+        assertEquals(List.of(1L), removed);
+    }
+
+    @Test
+    void shouldAbortACopyWhenOthersTakeTheRoom() throws IOException {
+        // Given
+        appendSmall("a", "b");
+        Path copy = LogFileNames.file(keyed.log.directory(), 0, LogFileNames.LOG + LogFileNames.CLEANED);
+        BooleanSupplier fillsDuringCopy = () -> {
+            if (Files.exists(copy)) {
+                keyed.usableBytes = SMALL;
+            }
+            return false;
+        };
+
+        // When
+        assertThrows(DiskFullException.class, () -> rewriter.erase(keyed.log, A, 2, fillsDuringCopy, removed::add));
+
+        // Then
+        assertFalse(Files.exists(copy));
+        keyed.usableBytes = keyed.log.size();
+        erase(2);
         assertEquals(List.of(1L), removed);
     }
 
