@@ -150,7 +150,7 @@ final class FetcherLogger {
     void applyFailed(FollowedPartition partition, RuntimeException failure) {
         Errors error = FollowedPartition.errorOf(failure);
         if (failure instanceof DiskFullException) {
-            // The log directory logs this failure itself.
+            // The log or its directory logs this failure itself.
             LOG.debug("{}Partition {} pauses: {}", ident, partition.topicPartition(), failure.getMessage());
         } else if (error == Errors.CORRUPT_MESSAGE) {
             LOG.error(

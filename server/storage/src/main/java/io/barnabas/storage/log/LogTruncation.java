@@ -46,6 +46,9 @@ public final class LogTruncation {
     @GuardedBy("lock")
     private long lowestOffset = Long.MAX_VALUE;
 
+    @GuardedBy("lock")
+    private boolean warnedOfWait;
+
     LogTruncation(
             LogLock lock,
             LocalLog local,
@@ -107,7 +110,7 @@ public final class LogTruncation {
                 truncateTo(Math.max(offset, offsets.logStartOffset()), null);
             });
             if (!done) {
-                throw new ApiException(Errors.KAFKA_STORAGE_ERROR, tail.directory() + " is being rewritten");
+                throw new DiskFullException(tail.directory() + " is being rewritten", null);
             }
             LOG.warn(
                     "{} Set the offsets {} to {} aside in {}. The leader may lack them, and they may have been"
@@ -117,6 +120,12 @@ public final class LogTruncation {
                     end - 1,
                     tail.directory(),
                     highWatermark);
+        } catch (DiskFullException e) {
+            if (!warnedOfWait) {
+                warnedOfWait = true;
+                LOG.warn("{} Cannot set records aside yet: {}", local.logIdent(), e.getMessage());
+            }
+            throw e;
         } catch (IOException e) {
             throw local.failed("Error while setting records of " + local.topicPartition() + " aside", e);
         } finally {
@@ -325,6 +334,7 @@ public final class LogTruncation {
     private void onTruncated(long offset) throws IOException {
         lowestOffset = Math.min(lowestOffset, offset);
         doubtedEnd.accumulateAndGet(offset, Math::min);
+        warnedOfWait = false;
         truncations.incrementAndGet();
         offsets.onTruncated();
         long end = local.logEndOffset();

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.log.checkpoint.PartitionMetadataFile;
 import io.barnabas.storage.log.segment.LogFileNames;
@@ -100,7 +99,7 @@ class StrayTailTest extends FiveSegments {
 
         assertTrue(fixture.dir
                 .strays()
-                .tryChange(directory, () -> assertError(Errors.KAFKA_STORAGE_ERROR, () -> log.setAsideFrom(2))));
+                .tryChange(directory, () -> assertThrows(DiskFullException.class, () -> log.setAsideFrom(2))));
 
         assertEquals(5, log.logEndOffset());
         assertEquals(List.of(), fixture.dir.strays().all());
