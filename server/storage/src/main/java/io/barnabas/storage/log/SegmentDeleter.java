@@ -66,6 +66,10 @@ final class SegmentDeleter {
         }
     }
 
+    long markedBytes() {
+        return marked.stream().mapToLong(LogSegment::size).sum();
+    }
+
     /** Removes the names of the marked {@code .log} files. Those that are open stay readable until their deletion is due. */
     void unlinkMarked() throws IOException {
         assert local.holdsLock();

@@ -78,6 +78,11 @@ public final class SegmentReplacement implements AutoCloseable {
         }
     }
 
+    /** The size of the segments that have left the log, and stay on the volume for {@code file.delete.delay.ms}. */
+    public long bytesAwaitingDeletion() {
+        return deleter.markedBytes();
+    }
+
     /**
      * Runs the action under the log's lock.
      *

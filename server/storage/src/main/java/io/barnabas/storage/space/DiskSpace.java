@@ -98,9 +98,18 @@ public final class DiskSpace {
 
     /** Whether this many bytes fit if the reserve may be used. They do not count as used. */
     public boolean hasRoomFor(long bytes) {
+        return fits(bytes, true);
+    }
+
+    /** Whether this many bytes fit without stopping producers. They do not count as used. */
+    public boolean hasRoomAboveReserveFor(long bytes) {
+        return fits(bytes, false);
+    }
+
+    private boolean fits(long bytes, boolean fromReserve) {
         try {
             long reserve = Math.min(wantedReserve, volume.totalBytes() / 10);
-            return volume.usableBytes() - reserve / 4 >= bytes;
+            return volume.usableBytes() - (fromReserve ? reserve / 4 : reserve) >= bytes;
         } catch (IOException e) {
             LOG.debug("The volume of {} does not tell its room", directory, e);
             return true;

@@ -18,6 +18,7 @@ import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.LogCleaner;
+import io.barnabas.storage.log.cleaner.Throttler;
 import io.barnabas.storage.log.cleaner.TombstoneHolds;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.manager.LogEnvironment;
@@ -112,7 +113,9 @@ final class SimStorage {
     /** Compacts the dirtiest log, if one is due. */
     void cleanOnce(TombstoneHolds holds) {
         cleaner.useHolds(holds);
-        cleaner.newWorker(0).doWork();
+        // It must not wait for room: the deletion of files needs the same thread.
+        cleaner.newWorker(0, new Throttler(Double.MAX_VALUE, queue.cleanerTime(), ns -> {}))
+                .doWork();
         if (!cleaner.uncleanablePartitions().isEmpty() && !hasOfflineDirectory()) {
             throw new IllegalStateException(process + " cannot clean " + cleaner.uncleanablePartitions());
         }

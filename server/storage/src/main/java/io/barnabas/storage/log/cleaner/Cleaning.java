@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Cleaning {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogCleaner");
+    private static final long MAX_ROOM_WAIT_MS = 15 * 60_000;
+    private static final long ROOM_CHECK_MS = 1_000;
 
     private final int cleanerId;
     private final CleanableLog cleanable;
@@ -118,6 +120,7 @@ final class Cleaning {
                 millis(legacyHorizon));
         CleanedTransactions transactions = new CleanedTransactions();
         for (List<LogSegment> group : SegmentGroups.of(cleaned, log.config(), cleanable.firstUncleanableOffset())) {
+            awaitRoomFor(group);
             clean(group, transactions, legacyHorizon);
         }
         if (!keepsHiddenBatches) {
@@ -126,6 +129,28 @@ final class Cleaning {
         double utilization = memory.map().utilization();
         memory.map().clear();
         return new Result(end, stats, utilization, mapped - start, time.milliseconds() - start);
+    }
+
+    /**
+     * Waits for the deletion of replaced segments while room is short. Otherwise a log that is larger than the free space would fill the
+     * volume at each attempt, and never become clean.
+     */
+    private void awaitRoomFor(List<LogSegment> group) {
+        long bytes = group.stream().mapToLong(LogSegment::size).sum();
+        if (log.config().fileDeleteDelayMs() >= MAX_ROOM_WAIT_MS || !isRoomShort(bytes)) {
+            return;
+        }
+        LOG.info("Cleaner {}: Disk space is short. Waiting until old segments of {} are deleted", cleanerId, name());
+        for (long waited = 0; waited < MAX_ROOM_WAIT_MS && isRoomShort(bytes); waited += ROOM_CHECK_MS) {
+            guard.throttler().pause(ROOM_CHECK_MS);
+            guard.throwIfAborted();
+        }
+    }
+
+    /** Whether replaced segments would take more room after this copy than it leaves to producers. */
+    private boolean isRoomShort(long copyBytes) {
+        long replaced = replacement.bytesAwaitingDeletion();
+        return replaced > 0 && !log.logDir().space().hasRoomAboveReserveFor(replaced + 2 * copyBytes);
     }
 
     /** Flushes the cleanable range, or aborts the cleaning. Recovery takes a gap at the end of an unflushed segment for lost records. */

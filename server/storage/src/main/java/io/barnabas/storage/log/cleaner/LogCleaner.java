@@ -190,8 +190,12 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
         }
     }
 
-    /** Creates the work of a cleaner thread, but starts no thread. */
-    public CleanerThread newWorker(int id) {
+    CleanerThread newWorker(int id) {
+        return newWorker(id, throttler);
+    }
+
+    /** Creates the work of a cleaner thread, but starts no thread. All its waits go through the throttler. */
+    public CleanerThread newWorker(int id, Throttler throttler) {
         return new CleanerThread(id, manager, () -> settings, throttler, () -> stopping, time);
     }
 

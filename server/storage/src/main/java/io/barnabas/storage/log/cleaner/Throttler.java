@@ -3,10 +3,11 @@ package io.barnabas.storage.log.cleaner;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Meter;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /** Limits the combined I/O rate of all cleaner threads by pausing them. Thread-safe. */
-final class Throttler {
+public final class Throttler {
     private static final long CHECK_INTERVAL_NS = 300_000_000L;
     private static final double NS_PER_SECOND = 1e9;
 
@@ -26,7 +27,7 @@ final class Throttler {
      *
      * @param pause waits for so many nanoseconds, or less when there is nothing to wait for any more
      */
-    Throttler(double bytesPerSecond, Time time, LongConsumer pause) {
+    public Throttler(double bytesPerSecond, Time time, LongConsumer pause) {
         this.bytesPerSecond = bytesPerSecond;
         this.time = time;
         this.pause = pause;
@@ -49,6 +50,11 @@ final class Throttler {
         if (waitNs > 0) {
             pause.accept(waitNs);
         }
+    }
+
+    /** Waits for this time, or until the broker stops. */
+    void pause(long ms) {
+        pause.accept(TimeUnit.MILLISECONDS.toNanos(ms));
     }
 
     private synchronized long waitFor(int size) {

@@ -31,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,13 +41,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CleaningTest {
+    private static final long RESERVE = 100_000;
+
     private KeyedLog keyed;
     private LongSupplier replicatedOffset = () -> Long.MAX_VALUE;
     private OffsetMap map = mapFor(10);
 
     @BeforeEach
     void create(@TempDir Path root) throws IOException {
-        keyed = new KeyedLog(root);
+        keyed = new KeyedLog(root, RESERVE);
     }
 
     @AfterEach
@@ -62,7 +65,11 @@ class CleaningTest {
     /** Each byte that is read or written takes a millisecond. */
     private Cleaning.Result clean(long firstDirtyOffset) throws IOException {
         LogFixture clock = keyed.fixture;
-        Throttler throttler = new Throttler(1000, clock.time, ns -> clock.now += Math.round(ns / 1e6));
+        return clean(firstDirtyOffset, new Throttler(1000, clock.time, ns -> clock.now += Math.round(ns / 1e6)));
+    }
+
+    private Cleaning.Result clean(long firstDirtyOffset, Throttler throttler) throws IOException {
+        LogFixture clock = keyed.fixture;
         try (SegmentReplacement replacement = keyed.log.replacements().begin()) {
             return new Cleaning(
                             0,
@@ -92,6 +99,47 @@ class CleaningTest {
         assertEquals(4 * bytes, result.stats().bytesRead());
         assertEquals(3 * bytes, result.stats().bytesWritten());
         assertEquals(0, map.memoryBytes());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 60000, 3", "3, 60000, 1", "5, 60000, 0", "1, 900000, 0"})
+    void shouldWaitForTheDeletionOfReplacedSegmentsWhileRoomIsShort(int freeSegments, String delayMs, int waits)
+            throws IOException {
+        // Given
+        keyed.configure(Map.of("file.delete.delay.ms", delayMs));
+        keyed.appendSegments("a", "b", "c", "d", "e");
+        keyed.usableBytes = RESERVE + (long) freeSegments * keyed.segment(0).size();
+        AtomicInteger pauses = new AtomicInteger();
+
+        // When
+        Cleaning.Result result = cleanWithPauses(() -> {
+            pauses.incrementAndGet();
+            keyed.fixture.scheduler.runAll();
+        });
+
+        // Then
+        assertEquals(4, result.endOffset());
+        assertEquals(waits, pauses.get());
+    }
+
+    @Test
+    void shouldEndTheWaitForRoomAtAnAbortOrAtItsLimit() throws IOException {
+        // Given replaced segments that are never deleted
+        keyed.appendSegments("a", "b", "c");
+        keyed.usableBytes = RESERVE + keyed.segment(0).size();
+        AtomicInteger pauses = new AtomicInteger();
+        Runnable abort = () -> {
+            assertEquals(1, pauses.incrementAndGet());
+            keyed.log.replacements().abort();
+        };
+
+        // When / Then
+        assertThrows(ReplacementAbortedException.class, () -> cleanWithPauses(abort));
+        assertEquals(2, cleanWithPauses(() -> {}).endOffset());
+    }
+
+    private Cleaning.Result cleanWithPauses(Runnable pause) throws IOException {
+        return clean(0, new Throttler(Double.MAX_VALUE, keyed.fixture.time, ns -> pause.run()));
     }
 
     @ParameterizedTest

@@ -34,6 +34,10 @@ final class KeyedLog implements AutoCloseable {
     long usableBytes = 1L << 40;
 
     KeyedLog(Path root) throws IOException {
+        this(root, 0);
+    }
+
+    KeyedLog(Path root, long reservedBytes) throws IOException {
         fixture = new LogFixture(root);
         Volume volume = new Volume() {
             @Override
@@ -46,7 +50,8 @@ final class KeyedLog implements AutoCloseable {
                 return 1L << 40;
             }
         };
-        LogDir dir = new LogDir(root, new DiskSpace("", volume, 0, fixture.time), (name, threads) -> fixture.scheduler);
+        LogDir dir = new LogDir(
+                root, new DiskSpace("", volume, reservedBytes, fixture.time), (name, threads) -> fixture.scheduler);
         LogContext context = new LogContext(
                 new TopicPartition("facts", 0),
                 dir,
