@@ -16,6 +16,7 @@ import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.segment.LogSegment;
+import io.barnabas.storage.space.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -53,6 +54,9 @@ final class Cleaning {
     private int leaderEpoch;
 
     private boolean keepsHiddenBatches;
+
+    /** Whether a wait for room reached its limit. Segments keep the deletion delay that they had when they left the log. */
+    private boolean waitedInVain;
 
     /**
      * The buffers of one thread, reused for each cleaning.
@@ -137,20 +141,29 @@ final class Cleaning {
      */
     private void awaitRoomFor(List<LogSegment> group) {
         long bytes = group.stream().mapToLong(LogSegment::size).sum();
-        if (log.config().fileDeleteDelayMs() >= MAX_ROOM_WAIT_MS || !isRoomShort(bytes)) {
+        if (waitedInVain || log.config().fileDeleteDelayMs() >= MAX_ROOM_WAIT_MS || !isRoomShort(bytes)) {
             return;
         }
         LOG.info("Cleaner {}: Disk space is short. Waiting until old segments of {} are deleted", cleanerId, name());
-        for (long waited = 0; waited < MAX_ROOM_WAIT_MS && isRoomShort(bytes); waited += ROOM_CHECK_MS) {
+        for (long waited = ROOM_CHECK_MS; !waitedInVain && isRoomShort(bytes); waited += ROOM_CHECK_MS) {
             guard.throttler().pause(ROOM_CHECK_MS);
             guard.throwIfAborted();
+            waitedInVain = waited >= MAX_ROOM_WAIT_MS;
         }
     }
 
-    /** Whether replaced segments would take more room after this copy than it leaves to producers. */
+    /**
+     * Whether replaced segments would take more room after this copy than it leaves to producers. A log that shrinks by more than half
+     * frees more room by going on, so its copy only has to fit.
+     */
     private boolean isRoomShort(long copyBytes) {
         long replaced = replacement.bytesAwaitingDeletion();
-        return replaced > 0 && !log.logDir().space().hasRoomAboveReserveFor(replaced + 2 * copyBytes);
+        if (replaced == 0) {
+            return false;
+        }
+        DiskSpace space = log.logDir().space();
+        boolean shrinks = 2 * stats.bytesWritten() < stats.bytesRead();
+        return shrinks ? !space.hasRoomFor(copyBytes) : !space.hasRoomAboveReserveFor(replaced + 2 * copyBytes);
     }
 
     /** Flushes the cleanable range, or aborts the cleaning. Recovery takes a gap at the end of an unflushed segment for lost records. */

@@ -122,10 +122,30 @@ class CleaningTest {
         assertEquals(waits, pauses.get());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 1"})
+    void shouldLetAShrinkingLogWaitOnlyIfItsNextCopyMightNotFit(int missingBytes, int waits) throws IOException {
+        // Given a volume that already refuses producers
+        keyed.appendSegments("a", "a", "a", "a", "a");
+        keyed.usableBytes = RESERVE / 4 + keyed.segment(0).size() - missingBytes;
+        AtomicInteger pauses = new AtomicInteger();
+
+        // When
+        Cleaning.Result result = cleanWithPauses(() -> {
+            pauses.incrementAndGet();
+            keyed.fixture.scheduler.runAll();
+            keyed.usableBytes += missingBytes;
+        });
+
+        // Then
+        assertEquals(4, result.endOffset());
+        assertEquals(waits, pauses.get());
+    }
+
     @Test
     void shouldEndTheWaitForRoomAtAnAbortOrAtItsLimit() throws IOException {
         // Given replaced segments that are never deleted
-        keyed.appendSegments("a", "b", "c");
+        keyed.appendSegments("a", "b", "c", "d");
         keyed.usableBytes = RESERVE + keyed.segment(0).size();
         AtomicInteger pauses = new AtomicInteger();
         Runnable abort = () -> {
@@ -135,7 +155,9 @@ class CleaningTest {
 
         // When / Then
         assertThrows(ReplacementAbortedException.class, () -> cleanWithPauses(abort));
-        assertEquals(2, cleanWithPauses(() -> {}).endOffset());
+        pauses.set(0);
+        assertEquals(3, cleanWithPauses(pauses::incrementAndGet).endOffset());
+        assertEquals(15 * 60, pauses.get(), "only the first copy waits in vain");
     }
 
     private Cleaning.Result cleanWithPauses(Runnable pause) throws IOException {
