@@ -153,7 +153,7 @@ final class Cleaning {
     }
 
     /**
-     * Whether replaced segments would take more room after this copy than it leaves to producers. A log that shrinks by more than half
+     * Whether replaced segments would take more room after this copy than it leaves to producers. A log that has shrunk by more than half
      * frees more room by going on, so its copy only has to fit.
      */
     private boolean isRoomShort(long copyBytes) {
@@ -162,8 +162,12 @@ final class Cleaning {
             return false;
         }
         DiskSpace space = log.logDir().space();
-        boolean shrinks = 2 * stats.bytesWritten() < stats.bytesRead();
-        return shrinks ? !space.hasRoomFor(copyBytes) : !space.hasRoomAboveReserveFor(replaced + 2 * copyBytes);
+        if (2 * stats.bytesWritten() < stats.bytesRead()) {
+            return !space.hasRoomFor(copyBytes);
+        }
+        long needed = replaced + 2 * copyBytes;
+        // A full volume refuses producers anyway, and the duplicates that would free it may come later in the log.
+        return space.isFull() ? !space.hasRoomFor(needed) : !space.hasRoomAboveReserveFor(needed);
     }
 
     /** Flushes the cleanable range, or aborts the cleaning. Recovery takes a gap at the end of an unflushed segment for lost records. */

@@ -123,11 +123,13 @@ class CleaningTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0", "1, 1"})
-    void shouldLetAShrinkingLogWaitOnlyIfItsNextCopyMightNotFit(int missingBytes, int waits) throws IOException {
-        // Given a volume that already refuses producers
-        keyed.appendSegments("a", "a", "a", "a", "a");
-        keyed.usableBytes = RESERVE / 4 + keyed.segment(0).size() - missingBytes;
+    @CsvSource({"aaaaa, 1, 0, 0", "aaaaa, 1, 1, 1", "abacd, 1, 0, 2", "abcde, 5, 0, 0", "abcde, 5, 1, 1"})
+    void shouldUseTheReserveOfAFullVolumeBeforeItWaits(String keys, long freeSegments, int missingBytes, int waits)
+            throws IOException {
+        // Given
+        keyed.appendSegments(keys.split(""));
+        keyed.usableBytes = RESERVE / 4 + freeSegments * keyed.segment(0).size() - missingBytes;
+        keyed.log.logDir().space().look();
         AtomicInteger pauses = new AtomicInteger();
 
         // When
