@@ -267,8 +267,12 @@ abstract class ClientLibraryScenarios extends TransactionScenarios {
     @Test
     void shouldLoseDoubleAndReorderNothingWhileTheBrokerIsStoppedAndStarted() {
         String topic = newTopic(2);
-        try (RunningStream stream =
-                new RunningStream(producer(Map.of("linger.ms", "2", "batch.size", "2000")), topic, 2)) {
+        // After a restart, Apache's broker recognises only a producer's last batch as a duplicate. It refuses
+        // earlier ones with OUT_OF_ORDER_SEQUENCE_NUMBER, and our producer, like Apache's, then writes them twice.
+        String inFlight = product == Product.APACHE ? "1" : "5";
+        var settings =
+                Map.of("linger.ms", "2", "batch.size", "2000", "max.in.flight.requests.per.connection", inFlight);
+        try (RunningStream stream = new RunningStream(producer(settings), topic, 2)) {
             stream.awaitWritten(2_000);
             broker().stopBroker();
             broker().startBroker();
