@@ -27,8 +27,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps an idle connection to each other broker during one registration, and proves which links are cut.
  *
+ * <p>Each link has a {@link State}:
+ *
  * <pre>
- *   connected -- ends --&gt; down -- 7 s --&gt; silent -- the other broker confirms --&gt; confirmed -- 4 s --&gt; cut
+ *   CONNECTED -- ends --&gt; DOWN -- 7 s --&gt; SILENT -- the other broker confirms --&gt; CONFIRMED -- 4 s --&gt; CUT
  *       ^------------------------ a new connection, in any state ------------------------------------------+
  * </pre>
  *
@@ -57,6 +59,20 @@ final class LinkMonitor {
     private boolean ticking;
     private boolean leaving;
 
+    /** What this broker knows about its link to another broker. A withdrawn confirmation leads back to SILENT. */
+    private enum State {
+        /** The idle connection is open. */
+        CONNECTED,
+        /** There is no connection, but it is too early for a report. Each link begins here. */
+        DOWN,
+        /** The link is reported. The other broker may be cut off, paused or dead. */
+        SILENT,
+        /** The other broker has proved that it runs. A new attempt to connect rules out that it was only paused. */
+        CONFIRMED,
+        /** That attempt has failed too. Requests between the two brokers go through the relay. */
+        CUT
+    }
+
     LinkMonitor(
             BrokerRegistration own,
             MetadataStore store,
@@ -79,6 +95,7 @@ final class LinkMonitor {
      * @param onEnd called on the loop when the connection ends or cannot be made
      */
     void add(BrokerRegistration broker, EndPoint endPoint, Runnable onEnd) {
+        assert loop.inLoop();
         Link link = new Link(broker, endPoint, onEnd);
         links.put(broker.id(), link);
         link.connect();
@@ -101,6 +118,7 @@ final class LinkMonitor {
 
     /** Stops confirming reports, because this broker closes its listeners. */
     void leave() {
+        assert loop.inLoop();
         leaving = true;
     }
 
@@ -113,6 +131,7 @@ final class LinkMonitor {
     }
 
     void onChange(Collection<BrokerRegistration> brokers, Set<Mark> newMarks) {
+        assert loop.inLoop();
         live = List.copyOf(brokers);
         marks = newMarks;
         reports.onMarks(marks);
@@ -162,7 +181,7 @@ final class LinkMonitor {
         LinkReport report = new LinkReport(new TreeMap<>(), new TreeSet<>(), new TreeMap<>());
         for (Link link : links.values()) {
             link.ageTicks++;
-            if (!link.connected) {
+            if (link.state != State.CONNECTED) {
                 link.tick(report);
                 tickLater();
             }
@@ -184,13 +203,15 @@ final class LinkMonitor {
         /** The current connection or attempt. Null between two attempts. */
         private @Nullable Attempt attempt;
 
-        private boolean connected;
+        private State state = State.DOWN;
+        /** The time in the present state. It is not counted while the link is connected. */
+        private int stateTicks;
 
         private int failedAttempts;
         private String reason = "";
         private int ageTicks;
-        private int downTicks;
-        private int confirmedTicks;
+        /** When the connection was lost. It identifies the report, which the other broker confirms by repeating this time. */
+        private long silentSinceMs;
         /** For how long the other broker has reported this one. */
         private int reportedTicks;
         /** The time in the other broker's report that this one has confirmed. */
@@ -212,13 +233,16 @@ final class LinkMonitor {
             if (attempt != null && ++attempt.ticks >= ATTEMPT_TICKS) {
                 onFailure("no connection in time");
             }
-            if (++downTicks >= SILENT_TICKS) {
-                LinkFailure known = failure;
-                long sinceMs =
-                        known != null ? known.sinceMs() : environment.time().milliseconds() - downTicks * TICK_MS;
-                failure = new LinkFailure(broker.id(), endPoint.address(), sinceMs, reason);
+            stateTicks++;
+            if (state == State.DOWN && stateTicks >= SILENT_TICKS) {
+                silentSinceMs = environment.time().milliseconds() - stateTicks * TICK_MS;
+                enter(State.SILENT);
+            }
+            if (state != State.DOWN) {
+                failure = new LinkFailure(broker.id(), endPoint.address(), silentSinceMs, reason);
                 if (runsDetector(broker)) {
-                    addTo(report, sinceMs);
+                    followConfirmation();
+                    addTo(report);
                 }
             }
             if (attempt == null) {
@@ -226,18 +250,15 @@ final class LinkMonitor {
             }
         }
 
-        private void addTo(LinkReport report, long sinceMs) {
-            report.silent().put(broker.id(), sinceMs);
-            if (!Objects.equals(reports.of(broker).confirmed().get(self), sinceMs)) {
-                confirmedTicks = 0;
-            } else if (++confirmedTicks == 1) {
+        private void followConfirmation() {
+            if (!Objects.equals(reports.of(broker).confirmed().get(self), silentSinceMs)) {
+                enter(State.SILENT);
+            } else if (state == State.SILENT) {
+                enter(State.CONFIRMED);
                 // The kernel may have backed off while the other process was paused.
                 attempt = null;
-            }
-            if (isCut()) {
-                report.cut().add(broker.id());
-            }
-            if (relay.setCut(broker.id(), isCut()) && isCut()) {
+            } else if (state == State.CONFIRMED && stateTicks >= ATTEMPT_TICKS - 1) {
+                enter(State.CUT);
                 LOG.warn(
                         "Broker {} cannot connect to broker {} at {}, which is running: {}. Check firewalls, routes and DNS. If one of the two is the controller, requests go through ZooKeeper",
                         self,
@@ -248,8 +269,18 @@ final class LinkMonitor {
             }
         }
 
-        private boolean isCut() {
-            return confirmedTicks >= ATTEMPT_TICKS;
+        private void addTo(LinkReport report) {
+            report.silent().put(broker.id(), silentSinceMs);
+            if (state == State.CUT) {
+                report.cut().add(broker.id());
+            }
+        }
+
+        private void enter(State next) {
+            assert loop.inLoop();
+            state = next;
+            stateTicks = 0;
+            relay.setCut(broker.id(), next == State.CUT);
         }
 
         /** Confirms the other broker's report about the opposite direction. */
@@ -267,7 +298,11 @@ final class LinkMonitor {
             return !leaving && !listener.isFetching(broker.id()) && allRunDetectors() && hasWorkingAddress();
         }
 
-        /** With a wrong address and relayed roles, this broker would join the ISRs, and a rolling restart would spread its settings. */
+        /**
+         * Whether any broker has reached this one since its start. A wrong advertised address looks the same as a broken link. If such a
+         * broker got its roles through the relay, it would rejoin the ISRs and look healthy, so a rolling restart would go on and give
+         * the next broker the same wrong setting.
+         */
         private boolean hasWorkingAddress() {
             return listener.hasMetadata()
                     || (reportedTicks > ATTEMPT_TICKS && links.values().stream().anyMatch(Link::isWitness));
@@ -275,14 +310,17 @@ final class LinkMonitor {
 
         /** Whether the other broker reaches this one. If it has registered later, it first needs the time to report the opposite. */
         private boolean isWitness() {
-            return connected
+            return state == State.CONNECTED
                     && (broker.epoch() < ownEpoch || ageTicks > SILENT_TICKS + ATTEMPT_TICKS)
                     && !reports.of(broker).silent().containsKey(self);
         }
 
         private void onFailure(String why) {
-            failedAttempts += connected ? 0 : 1;
-            connected = false;
+            if (state == State.CONNECTED) {
+                enter(State.DOWN);
+            } else {
+                failedAttempts++;
+            }
             attempt = null;
             reason = why;
         }
@@ -303,18 +341,15 @@ final class LinkMonitor {
             @Override
             public void onConnected() {
                 ifCurrent(() -> {
-                    if (isCut()) {
+                    if (state == State.CUT) {
                         LOG.info(
                                 "Broker {} can connect to broker {} at {} again",
                                 self,
                                 broker.id(),
                                 endPoint.address());
                     }
-                    relay.setCut(broker.id(), false);
-                    connected = true;
+                    enter(State.CONNECTED);
                     failure = null;
-                    downTicks = 0;
-                    confirmedTicks = 0;
                 });
             }
 
@@ -322,7 +357,10 @@ final class LinkMonitor {
             public void onEnd(String why, boolean timedOut) {
                 ifCurrent(() -> {
                     onFailure(why);
-                    downTicks += timedOut ? BrokerProbe.KEEPALIVES : 0;
+                    if (timedOut && state == State.DOWN) {
+                        // The link was already down while the kernel sent its keepalives.
+                        stateTicks += BrokerProbe.KEEPALIVES;
+                    }
                     tickLater();
                     onEnd.run();
                 });

@@ -54,9 +54,12 @@ public final class StoreRelay implements BrokerRelay {
         this.executor = new Loop(thread, environment.time());
     }
 
-    /** Returns whether this is a change. */
-    boolean setCut(int brokerId, boolean isCut) {
-        return isCut ? cut.add(brokerId) : cut.remove(brokerId);
+    void setCut(int brokerId, boolean isCut) {
+        if (isCut) {
+            cut.add(brokerId);
+        } else {
+            cut.remove(brokerId);
+        }
     }
 
     @Override
