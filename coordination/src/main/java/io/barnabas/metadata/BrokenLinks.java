@@ -39,9 +39,19 @@ public record BrokenLinks(Map<Integer, Set<Integer>> silent, Map<Integer, Set<In
         return from.stream().filter(other -> isCut(other, brokerId)).count();
     }
 
+    /** The number of brokers whose links to that one are cut. */
+    public long cutsTowards(int brokerId) {
+        return cutsTowards(brokerId, cut.keySet());
+    }
+
+    /** The number of brokers whose links to that one are silent or cut. */
+    public long silentTowards(int brokerId) {
+        return silent.values().stream().filter(to -> to.contains(brokerId)).count();
+    }
+
     /** Whether at least two brokers cannot reach that one. A single one may have the fault itself. */
     public boolean isCutOff(int brokerId) {
-        return cutsTowards(brokerId, cut.keySet()) >= 2;
+        return cutsTowards(brokerId) >= 2;
     }
 
     /** Whether the broker reaches no majority of the brokers, while another one does. Each counts as reaching itself. */

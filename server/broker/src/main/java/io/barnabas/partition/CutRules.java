@@ -13,12 +13,21 @@ import java.util.stream.Stream;
  * Decides what a leader does whose followers cannot reach it: go on without them, offer the partition, or keep it. It changes nothing, so
  * any thread may ask. See docs/decisions/27-broken-links.md.
  *
+ * <p>A leader that may be isolated does not become the only in-sync replica, even if min.insync.replicas is 1. Operators restart or replace
+ * such a broker. The partition would then have no leader, or would lose every record that the leader had acknowledged alone.
+ *
  * @param leader the partition's state
+ * @param controllerId the controller according to this broker's metadata, -1 if there is none
  * @param isFetching whether a broker's fetches still arrive, whatever it reports
  * @param isOnline whether a replica's broker is registered, and its disk has not failed
  */
 public record CutRules(
-        Partition partition, Leader leader, BrokenLinks links, IntPredicate isFetching, IntPredicate isOnline) {
+        Partition partition,
+        Leader leader,
+        BrokenLinks links,
+        int controllerId,
+        IntPredicate isFetching,
+        IntPredicate isOnline) {
     /** The default of metadata.max.age.ms. For so long, a producer with acks=0 could send to a former leader, and would not repeat that. */
     private static final long METADATA_AGE_MS = 300_000;
 
@@ -35,21 +44,33 @@ public record CutRules(
                 .toList();
     }
 
-    /** Whether a shrink must wait for the proof of a cut. It could remove the only successors, and would commit nothing. */
-    public boolean awaitsProof() {
-        return !hasEnoughInSync() && leader.isr().stream().anyMatch(id -> isSilent(id) && !isCutOff(id));
+    /**
+     * Whether lagging followers must stay in the ISR for now. While a cut is being proved, a shrink could remove the only successors. And
+     * a shrink to the leader alone needs a working link to the controller, as in Apache Kafka.
+     */
+    public boolean holdsShrink() {
+        return needsController()
+                || (!hasEnoughInSync() && leader.isr().stream().anyMatch(id -> isSilent(id) && !isCutOff(id)));
     }
 
     /** The replicas to which the partition should be offered. */
     public List<Integer> successors() {
-        return cannotCommit() && obstacle().isEmpty()
+        // A leader that is the only in-sync replica has no candidates, so two is the smallest number that matters here.
+        return isReachedByFewerThan(Math.max(2, minIsr())) && obstacle().isEmpty()
                 ? candidates().filter(this::hasAcknowledged).toList()
                 : List.of();
     }
 
     /** Says in a clause why this leader keeps a partition that it cannot commit. Empty if that is not the case. */
     public Optional<String> whyKept() {
-        return cannotCommit() ? obstacle() : Optional.empty();
+        if (isReachedByFewerThan(minIsr()) && obstacle().isPresent()) {
+            return obstacle();
+        }
+        if (!needsController()) {
+            return Optional.empty();
+        }
+        String rule = "a leader that cannot connect to the controller does not shrink the ISR to itself";
+        return Optional.of(obstacle().map(why -> why + ", and " + rule).orElse(rule));
     }
 
     private Optional<String> obstacle() {
@@ -67,25 +88,51 @@ public record CutRules(
                 : Optional.empty();
     }
 
+    /** Whether the ISR may lose its silent followers before they have lagged for replica.lag.time.max.ms. */
     private boolean hasEnoughInSync() {
-        return leader.isr().stream().filter(id -> !isSilent(id)).count() >= minIsr();
+        return leader.isr().stream().filter(id -> !isSilent(id)).count() >= minIsr()
+                && (!wouldBeAlone() || areOnlyFollowersIsolated());
     }
 
-    /** A replica outside the ISR counts too, because it can catch up. */
-    private boolean cannotCommit() {
+    /** A single broken link does not tell which of its ends has the fault. It may be the first link that this broker loses. */
+    private boolean areOnlyFollowersIsolated() {
+        return links.silentTowards(leader.leaderId()) < 2
+                && followers().filter(leader::isInSync).allMatch(links::isCutOff);
+    }
+
+    /** Whether the leader could only go on alone, and lacks the link to the controller that this takes. */
+    private boolean needsController() {
+        return links.isSilent(leader.leaderId(), controllerId) && wouldBeAlone();
+    }
+
+    /** Whether the ISR has followers, and all of them are silent or lag. */
+    private boolean wouldBeAlone() {
+        return leader.isr().size() > 1
+                && followers().noneMatch(id -> leader.isInSync(id) && !isSilent(id) && !lags(id));
+    }
+
+    private boolean lags(int follower) {
+        return IsrRules.isOutOfSync(
+                leader, follower, partition.log().logEndOffset(), partition.nowMs(), partition.replicaLagTimeMaxMs());
+    }
+
+    /** Whether a cut leaves fewer than so many replicas, the leader included. One outside the ISR counts too, because it can catch up. */
+    private boolean isReachedByFewerThan(int replicas) {
         return followers().anyMatch(this::isCutOff)
-                && onlineReplicas().filter(id -> !isCutOff(id)).count() < minIsr();
+                && onlineReplicas().filter(id -> !isCutOff(id)).count() < replicas;
     }
 
     /** The in-sync followers that could commit as the leader. */
     private Stream<Integer> candidates() {
-        return followers()
-                .filter(id -> leader.isInSync(id)
-                        && isOnline.test(id)
-                        && onlineReplicas()
-                                        .filter(other -> links.works(other, id))
-                                        .count()
-                                >= minIsr());
+        return followers().filter(id -> leader.isInSync(id) && isOnline.test(id) && couldCommit(id));
+    }
+
+    /** A successor that would have the only copy must be better connected than this broker, or it could be the isolated one. */
+    private boolean couldCommit(int follower) {
+        long copies =
+                onlineReplicas().filter(other -> links.works(other, follower)).count();
+        return copies >= minIsr()
+                && (copies > 1 || links.silentTowards(follower) < links.cutsTowards(leader.leaderId()));
     }
 
     private boolean hasAcknowledged(int follower) {

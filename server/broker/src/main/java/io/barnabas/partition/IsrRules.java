@@ -43,8 +43,7 @@ final class IsrRules {
         return false;
     }
 
-    private static boolean isOutOfSync(
-            Leader leader, int brokerId, long leaderEndOffset, long nowMs, long lagTimeMaxMs) {
+    static boolean isOutOfSync(Leader leader, int brokerId, long leaderEndOffset, long nowMs, long lagTimeMaxMs) {
         if (brokerId == leader.leaderId()) {
             return false;
         }

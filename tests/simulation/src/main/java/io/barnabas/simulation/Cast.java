@@ -164,6 +164,11 @@ final class Cast {
         transfers.forEach(SimApplication::stop);
     }
 
+    /** Pauses the producer of the processors' input, if there are processors, until the result is run. */
+    Runnable pauseInput() {
+        return processors.isEmpty() ? () -> {} : producers.get(0).pause();
+    }
+
     /** Lets the processors work their backlog off without pauses. */
     void stopStalling() {
         processors.forEach(SimApplication::stopStalling);

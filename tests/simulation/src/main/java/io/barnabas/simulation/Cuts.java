@@ -2,6 +2,7 @@ package io.barnabas.simulation;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.coordination.znode.ControllerZNode;
+import io.barnabas.simulation.broker.SimBroker;
 import io.barnabas.simulation.client.SimAdmin;
 import io.barnabas.simulation.client.SimProducer;
 import io.barnabas.simulation.invariant.CutsDoNoHarm;
@@ -22,10 +23,13 @@ import java.util.stream.IntStream;
 /** A lasting cut between brokers. ZooKeeper and the clients still reach all of them. */
 final class Cuts {
     /** Of each thousand seeds, those from this one to the ones with tiered storage have a cut. */
-    static final long FIRST_SEED = 240;
+    static final long FIRST_SEED = 228;
 
-    /** The seeds before this one have each kind with three brokers, with and without transactions. */
-    static final long FIRST_SEED_WITH_FIVE_BROKERS = FIRST_SEED + 2L * Kind.values().length;
+    /** In the seeds before this one, an operator restarts the isolated broker and then replaces it. */
+    static final long FIRST_SEED_WITH_REPAIR = 240;
+
+    /** The seeds since the first with a repair have each kind with three brokers, with and without transactions. */
+    static final long FIRST_SEED_WITH_FIVE_BROKERS = FIRST_SEED_WITH_REPAIR + 2L * Kind.values().length;
 
     static final long FIRST_SEED_WITH_FAULTS = FIRST_SEED_WITH_FIVE_BROKERS + Kind.values().length;
 
@@ -40,6 +44,12 @@ final class Cuts {
 
     /** Longer than the interval of the leader rebalance, which must not undo the moves. */
     private static final long STAY_MS = 11_000;
+
+    /** From the cut to the restart. Longer than replica.lag.time.max.ms plus the interval of its check, so that followers could be removed. */
+    private static final long OPERATOR_DELAY_MS = 50_000;
+
+    /** Longer than a ZooKeeper session, which is the only way to notice that an isolated broker was killed. */
+    private static final long RESTART_MS = 25_000;
 
     /** A client whose transaction has timed out starts again, and aborts or stalls some transactions on purpose. */
     private static final long TRANSACTION_ALLOWANCE_MS = 10_000;
@@ -70,6 +80,9 @@ final class Cuts {
         }
 
         static Kind of(long seed) {
+            if (isReplaced(seed)) {
+                return List.of(STAGGERED, ISOLATED_CONTROLLER, ISOLATED_BROKER).get(Math.floorMod(seed, 3));
+            }
             return values()[Math.floorMod(seed, values().length)];
         }
 
@@ -77,9 +90,9 @@ final class Cuts {
             return this != WITHOUT_DETECTOR && this != ALL_LINKS;
         }
 
-        /** With the other kinds, a coordinator and a leader stay where they cannot reach each other. */
+        /** With a cut to the controller alone, a coordinator and a leader stay where they cannot reach each other. */
         boolean resumesTransactions() {
-            return resumesWrites() && this != LINK_TO_CONTROLLER && this != MIN_ISR_ONE;
+            return resumesWrites() && this != LINK_TO_CONTROLLER;
         }
     }
 
@@ -89,6 +102,8 @@ final class Cuts {
     private final Firewall firewall;
     private final Kind kind;
     private final boolean hasFaults;
+    private final boolean isReplaced;
+    private final boolean hasMinIsrOne;
     private final CutsDoNoHarm rules;
     private final Map<TopicPartition, SimProducer> producers = new LinkedHashMap<>();
     private final List<Progress> expected = new ArrayList<>();
@@ -103,6 +118,8 @@ final class Cuts {
         this.firewall = cluster.network().firewall();
         this.kind = Kind.of(seed);
         this.hasFaults = hasFaults(seed);
+        this.isReplaced = isReplaced(seed);
+        this.hasMinIsrOne = hasMinIsrOne(seed);
         this.rules = cluster.checker().addCuts();
         if (kind == Kind.WITHOUT_DETECTOR) {
             anyOf(cluster.brokers()).configure("barnabas.failure.detection.enable", "false");
@@ -117,6 +134,17 @@ final class Cuts {
         return Math.floorMod(seed, 1_000L) >= FIRST_SEED_WITH_FAULTS;
     }
 
+    private static boolean isReplaced(long seed) {
+        return Math.floorMod(seed, 1_000L) < FIRST_SEED_WITH_REPAIR;
+    }
+
+    /** Of the twelve seeds with a replacement, the first eight have min.insync.replicas=1, and the last eight have three brokers. */
+    private static boolean hasMinIsrOne(long seed) {
+        return isReplaced(seed)
+                ? Math.floorMod(seed, 1_000L) < FIRST_SEED + 8
+                : !hasFaults(seed) && Kind.of(seed) == Kind.MIN_ISR_ONE;
+    }
+
     boolean hasFaults() {
         return hasFaults;
     }
@@ -125,7 +153,8 @@ final class Cuts {
         if (hasFaults(seed)) {
             return usual;
         }
-        return Math.floorMod(seed, 1_000L) < FIRST_SEED_WITH_FIVE_BROKERS ? 3 : 5;
+        long number = Math.floorMod(seed, 1_000L);
+        return number >= FIRST_SEED + 4 && number < FIRST_SEED_WITH_FIVE_BROKERS ? 3 : 5;
     }
 
     static Map<String, String> settings(long seed) {
@@ -134,7 +163,7 @@ final class Cuts {
             return Map.of("replica.lag.time.max.ms", "30000");
         }
         Map<String, String> settings = new TreeMap<>(HarmlessScenario.DEFAULT_TIMEOUTS);
-        if (Kind.of(seed) == Kind.MIN_ISR_ONE) {
+        if (hasMinIsrOne(seed)) {
             settings.put("min.insync.replicas", "1");
             // The simulated logs do not read the settings of these topics from ZooKeeper.
             settings.put("transaction.state.log.min.isr", "1");
@@ -148,21 +177,25 @@ final class Cuts {
     /** Adds a topic and a producer for each way to write. Each broker leads one partition of each topic. */
     void addClients(SimAdmin admin, Cast cast, Consumer<String> awaitTopic) {
         record Topic(String name, int replicas, int acks) {}
-        List<Topic> topics = List.of(
-                new Topic("acks-all", 3, -1),
-                new Topic("acks-1", 3, 1),
-                new Topic("acks-0", 3, 0),
-                new Topic("single", 1, 1),
-                new Topic(SUDDEN, 3, 1));
+        List<Topic> topics = new ArrayList<>(List.of(new Topic("acks-all", 3, -1), new Topic("acks-1", 3, 1)));
+        if (hasMinIsrOne) {
+            topics.addAll(List.of(new Topic("two-acks-all", 2, -1), new Topic("two-acks-1", 2, 1)));
+        }
+        if (!hasFaults && !isReplaced) {
+            topics.addAll(List.of(new Topic("acks-0", 3, 0), new Topic("single", 1, 1), new Topic(SUDDEN, 3, 1)));
+        }
         int size = cluster.brokers().size();
-        for (Topic topic : hasFaults ? topics.subList(0, 2) : topics) {
+        for (Topic topic : topics) {
             admin.create(topic.name(), size, topic.replicas());
             awaitTopic.accept(topic.name());
             List<TopicPartition> partitions = Scenario.partitions(topic.name(), size);
             SimProducer producer = cast.addProducer(partitions, PACE_MS);
             producer.useAcks(topic.acks());
             for (TopicPartition partition : partitions) {
-                producers.put(partition, producer);
+                // Records with acks=1 that only the isolated broker has are lost with it.
+                if (!isReplaced || topic.acks() == -1) {
+                    producers.put(partition, producer);
+                }
                 // It makes new records only when the former ones are acknowledged.
                 if (topic.acks() == 1 && !topic.name().equals(SUDDEN) || topic.acks() == -1 && kind.resumesWrites()) {
                     expected.add(new Progress(
@@ -175,7 +208,7 @@ final class Cuts {
     }
 
     /** Cuts the links, and repairs them in the end. */
-    void play(boolean transactional, Faults faults, SimAdmin admin) {
+    void play(boolean transactional, Faults faults, SimAdmin admin, Cast cast) {
         Progress commits = transactional
                 ? new Progress(
                         "transactions", cluster.transactions()::committed, kind.goalMs + TRANSACTION_ALLOWANCE_MS)
@@ -186,6 +219,8 @@ final class Cuts {
         cluster.run(2_000 + random.nextInt(2_000));
         if (hasFaults) {
             playWithFaults(faults, admin);
+        } else if (isReplaced) {
+            playWithReplacement(cast);
         } else {
             Runnable resume = producers.get(new TopicPartition(SUDDEN, 0)).pause();
             rules.relayWrite(1 + random.nextInt(10)).thenRun(resume);
@@ -199,6 +234,27 @@ final class Cuts {
             resume.run();
         }
         repair();
+    }
+
+    /** The other brokers must serve everything after the restart. The empty disk excuses no loss, because they must have complete copies. */
+    private void playWithReplacement(Cast cast) {
+        SimBroker victim = cluster.brokers().get(cut());
+        long restartMs = queue.nowMs() + OPERATOR_DELAY_MS;
+        awaitProgress();
+        // The processors are slower than their input, and could not work off the backlog of such a long run.
+        Runnable resume = cast.pauseInput();
+        cluster.run(restartMs - queue.nowMs());
+        queue.note("the operator restarts broker " + victim.id());
+        victim.kill();
+        cluster.run(RESTART_MS);
+        victim.start();
+        awaitProgress();
+        queue.note("the operator replaces broker " + victim.id());
+        victim.losePower();
+        victim.disk().wipe();
+        repair();
+        victim.start();
+        resume.run();
     }
 
     private void playWithFaults(Faults faults, SimAdmin admin) {
@@ -215,7 +271,8 @@ final class Cuts {
         cluster.run(1);
     }
 
-    private void cut() {
+    /** Returns the id of the broker that loses its links. */
+    private int cut() {
         List<Integer> others = new ArrayList<>(
                 IntStream.range(0, cluster.brokers().size()).boxed().toList());
         int controller = ControllerZNode.decode(
@@ -254,6 +311,7 @@ final class Cuts {
                         others.stream().filter(other -> other > one).forEach(other -> firewall.separate(one, other)));
             }
         }
+        return victim;
     }
 
     private void flap(Runnable isolate) {

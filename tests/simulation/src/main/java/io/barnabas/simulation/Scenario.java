@@ -174,7 +174,7 @@ public final class Scenario {
     }
 
     private void runCut(Faults faults, Cleaners cleaners) {
-        cuts.play(transactional, faults, admin);
+        cuts.play(transactional, faults, admin, cast);
         faults.stop();
         admin.stop();
         cast.calm();

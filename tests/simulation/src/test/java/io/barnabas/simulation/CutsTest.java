@@ -21,6 +21,9 @@ class CutsTest {
     /** An isolated controller, without transactions. The next four seeds have the other common cuts. */
     private static final long BASIC_SEED = 253;
 
+    /** An isolated broker of three is restarted and replaced, with min.insync.replicas=1. */
+    private static final long REPLACEMENT_SEED = 233;
+
     private static final long LAST_SLOW_SEED = BASIC_SEED + 4;
     private static final int MAX_FORGIVEN_PERCENT = 3;
 
@@ -33,14 +36,15 @@ class CutsTest {
     @TestFactory
     @Tag("slow")
     Stream<DynamicTest> shouldResumeWritesDuringCommonCuts() {
-        return play(LongStream.rangeClosed(BASIC_SEED + 1, LAST_SLOW_SEED));
+        return play(LongStream.concat(
+                LongStream.of(REPLACEMENT_SEED), LongStream.rangeClosed(BASIC_SEED + 1, LAST_SLOW_SEED)));
     }
 
     @TestFactory
     @Tag("thorough")
     Stream<DynamicTest> shouldKeepItsPromisesDuringAllCuts() {
         return play(LongStream.range(Cuts.FIRST_SEED, Scenario.FIRST_TIER_SEED)
-                .filter(seed -> seed < BASIC_SEED || seed > LAST_SLOW_SEED));
+                .filter(seed -> seed != REPLACEMENT_SEED && (seed < BASIC_SEED || seed > LAST_SLOW_SEED)));
     }
 
     private static Stream<DynamicTest> play(LongStream seeds) {

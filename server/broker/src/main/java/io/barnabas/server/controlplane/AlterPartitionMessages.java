@@ -88,6 +88,27 @@ final class AlterPartitionMessages {
         return members;
     }
 
+    /** Returns a copy of the request without the proposals in which the leader is the only in-sync replica. */
+    static AlterPartitionRequestData withoutLoneLeaders(AlterPartitionRequestData request) {
+        AlterPartitionRequestData copy =
+                new AlterPartitionRequestData().setBrokerId(request.brokerId()).setBrokerEpoch(request.brokerEpoch());
+        for (TopicData topic : request.topics()) {
+            // Each version uses one of the two lists.
+            List<PartitionData> others = topic.partitions().stream()
+                    .filter(data ->
+                            data.newIsr().size() + data.newIsrWithEpochs().size() > 1)
+                    .toList();
+            if (!others.isEmpty()) {
+                copy.topics()
+                        .add(new TopicData()
+                                .setTopicName(topic.topicName())
+                                .setTopicId(topic.topicId())
+                                .setPartitions(others));
+            }
+        }
+        return copy;
+    }
+
     /** Returns the result of each proposal. The response may lack some. */
     static Map<TopicPartition, PartitionResult> results(
             AlterPartitionResponseData response, Collection<Proposal> proposals) {

@@ -3,6 +3,8 @@ package io.barnabas.server.controlplane;
 import io.barnabas.common.Failures;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.message.AlterPartitionRequestData;
+import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.message.ApiMessages;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -28,6 +30,10 @@ import java.util.concurrent.ScheduledExecutorService;
 /**
  * The links between the controller and the brokers. While one is cut, its requests go through the {@link BrokerRelay}, as API key, version
  * and body. Those of one link that are in flight together can then overtake each other.
+ *
+ * <p>A proposal to shrink an ISR to its leader is never relayed, because that would leave the only complete copy on a broker that may be
+ * isolated. The leader may have made it in the seconds before it knew of the cut. The response lacks such a proposal, so the
+ * {@link AlterPartitionManager} repeats it until the link works again.
  *
  * <p>Relayed requests are not authorized: whoever can write to ZooKeeper can also change the ACLs.
  */
@@ -114,8 +120,19 @@ public final class RelayedLinks implements BrokerLinks {
         public void send(ApiMessage request, short version, int timeoutMs, ResponseHandler handler) {
             if (!relay.isNeeded(brokerId) || !open.contains(this)) {
                 direct.send(request, version, timeoutMs, handler);
-                return;
+            } else if (request instanceof AlterPartitionRequestData proposals) {
+                AlterPartitionRequestData allowed = AlterPartitionMessages.withoutLoneLeaders(proposals);
+                if (allowed.topics().isEmpty()) {
+                    Loop.tryExecute(loop(), () -> handler.onResponse(new AlterPartitionResponseData(), () -> {}));
+                } else {
+                    relay(allowed, version, timeoutMs, handler);
+                }
+            } else {
+                relay(request, version, timeoutMs, handler);
             }
+        }
+
+        private void relay(ApiMessage request, short version, int timeoutMs, ResponseHandler handler) {
             CompletableFuture<byte[]> call = relay.call(
                     brokerId,
                     () -> MessageWriter.toBytes(writer -> {

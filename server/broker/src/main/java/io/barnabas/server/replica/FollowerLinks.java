@@ -59,8 +59,7 @@ public final class FollowerLinks {
 
     /** Whether any broker reports that its link to that one is cut. */
     boolean hasCutsTowards(int brokerId) {
-        BrokenLinks now = links;
-        return now.cutsTowards(brokerId, now.cut().keySet()) > 0;
+        return links.cutsTowards(brokerId) > 0;
     }
 
     /** Returns the rules for a partition that this broker serves as the leader, while any link is reported. */
@@ -72,6 +71,11 @@ public final class FollowerLinks {
         PartitionImage image = metadata.image().partition(partition.topicPartition());
         List<Integer> offline = image == null ? List.of() : image.offlineReplicas();
         return Optional.of(new CutRules(
-                partition, leader, now, this::isFetching, id -> now.silent().containsKey(id) && !offline.contains(id)));
+                partition,
+                leader,
+                now,
+                metadata.image().controllerId(),
+                this::isFetching,
+                id -> now.silent().containsKey(id) && !offline.contains(id)));
     }
 }

@@ -126,7 +126,7 @@ final class IsrManager {
             hosted.executeAlways(() -> {
                 Optional<CutRules> rules = links.rulesFor(hosted.partition());
                 rules.ifPresent(cuts -> maybeOffer(hosted, cuts));
-                if (rules.filter(CutRules::awaitsProof).isEmpty()) {
+                if (rules.filter(CutRules::holdsShrink).isEmpty()) {
                     submitShrink(hosted, hosted.partition().inSyncSet().maybeShrink());
                 }
             });

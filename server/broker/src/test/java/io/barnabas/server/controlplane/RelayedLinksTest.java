@@ -2,17 +2,24 @@ package io.barnabas.server.controlplane;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.message.AlterPartitionRequestData;
+import io.barnabas.common.message.AlterPartitionRequestData.PartitionData;
+import io.barnabas.common.message.AlterPartitionRequestData.TopicData;
+import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.message.LeaderAndIsrResponseData;
 import io.barnabas.common.protocol.ApiMessage;
+import io.barnabas.common.protocol.MessageReader;
 import io.barnabas.coordination.BrokerRelay;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.ConnectionNumbers;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
 import io.barnabas.server.replica.ReplicaFixture;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +70,38 @@ class RelayedLinksTest implements BrokerRelay, ResponseHandler {
         Handler beforeRepair = acceptor.get();
         assertTrue(localBroker.admit(role, ConnectionNumbers.next(), () -> {}));
         assertThrows(LinkException.class, () -> beforeRepair.handle(relayed));
+    }
+
+    @Test
+    void shouldRelayAllProposalsExceptAShrinkToTheLeader() {
+        link.send(proposals(List.of(List.of(0), List.of(0, 1))), (short) 1, 30_000, this);
+
+        var sent = new AlterPartitionRequestData();
+        sent.read(new MessageReader(Unpooled.wrappedBuffer(relayed).skipBytes(4), 100), (short) 1);
+        assertEquals(proposals(List.of(List.of(0, 1))).toString(), sent.toString());
+    }
+
+    @Test
+    void shouldKeepAShrinkToTheLeaderUntilTheLinkWorks() {
+        relayed = null;
+        AlterPartitionRequestData shrink = proposals(List.of(List.of(0)));
+
+        link.send(shrink, (short) 1, 30_000, this);
+        direct.loop.run();
+        cut = false;
+        link.send(shrink, (short) 1, 30_000, this);
+
+        assertNull(relayed);
+        assertEquals(List.of(AlterPartitionResponseData.class), outcomes);
+        assertEquals(1, direct.last().sent.size());
+    }
+
+    /** Each partition's number is the size of its ISR. */
+    private static AlterPartitionRequestData proposals(List<List<Integer>> isrs) {
+        var topic = new TopicData().setTopicName("orders");
+        isrs.forEach(isr -> topic.partitions()
+                .add(new PartitionData().setPartitionIndex(isr.size()).setNewIsr(isr)));
+        return new AlterPartitionRequestData().setBrokerId(0).setBrokerEpoch(7).setTopics(List.of(topic));
     }
 
     @ParameterizedTest

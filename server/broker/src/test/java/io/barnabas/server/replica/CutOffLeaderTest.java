@@ -12,8 +12,13 @@ import io.barnabas.metadata.ReportedLinks;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Broker 0 leads orders-0 with the followers 1 and 2, which have the first of its two records. min.insync.replicas is 2. */
+/**
+ * Broker 0 leads orders-0 with the followers 1 and 2, which have the first of its two records. min.insync.replicas is 2, and broker 1 is the
+ * controller.
+ */
 class CutOffLeaderTest {
     private static final List<Integer> ALL = List.of(0, 1, 2);
     private static final String ISOLATED = "1>0 2>0 0>1 0>2";
@@ -23,7 +28,10 @@ class CutOffLeaderTest {
     private final ManualLoop timer = new ManualLoop();
 
     CutOffLeaderTest() {
-        var update = new UpdateMetadataRequestData().setControllerEpoch(1).setBrokerEpoch(-1);
+        var update = new UpdateMetadataRequestData()
+                .setControllerId(1)
+                .setControllerEpoch(1)
+                .setBrokerEpoch(-1);
         ALL.forEach(id -> update.liveBrokers().add(new UpdateMetadataBroker().setId(id)));
         broker.manager.updateMetadata(update);
         broker.manager.start(timer, timer);
@@ -43,6 +51,14 @@ class CutOffLeaderTest {
 
     private void fetch(int follower, long offset) {
         broker.fetch(ReplicaFixture.follower(follower), offset, 0);
+    }
+
+    /** Leaves two replicas and min.insync.replicas=1. The follower lacks one record with acks=all. */
+    private void leadWithOnlyFollower(int follower) {
+        broker.manager.becomeLeaderOrFollower(ReplicaFixture.leaderAndIsr(1, 0, 1, List.of(0, follower), 0), (short) 7);
+        broker.log(0).minInSyncReplicas(1);
+        fetch(follower, 2);
+        produce(ACKS_ALL);
     }
 
     private void report(String reports) {
@@ -112,10 +128,72 @@ class CutOffLeaderTest {
     }
 
     @Test
-    void shouldServeAloneIfOneReplicaIsEnough() {
+    void shouldOfferThePartitionEvenIfOneReplicaIsEnough() {
         broker.log(0).minInSyncReplicas(1);
 
-        assertEquals(List.of("[0]"), proposalsFor(ISOLATED));
+        assertEquals(List.of("[1, 2, 0] to [1, 2]"), proposalsFor(ISOLATED));
+    }
+
+    @Test
+    void shouldOfferThePartitionToItsOnlyFollower() {
+        leadWithOnlyFollower(2);
+
+        assertEquals(List.of("[2, 0] to [2]"), proposalsFor(ISOLATED));
+    }
+
+    @Test
+    void shouldNotOfferThePartitionToAFollowerThatIsIsolatedToo() {
+        broker.log(0).minInSyncReplicas(1);
+
+        assertKept(ISOLATED + " 1?2 2?1", "reached by enough others");
+    }
+
+    @Test
+    void shouldGoOnAloneAtOnceIfItsOnlyFollowerIsIsolated() {
+        leadWithOnlyFollower(2);
+        report("2>0 2>1 0>2 1>2");
+        broker.nowMs += 11_000;
+        assertEquals(Map.of(), broker.manager.keptPartitions());
+
+        assertEquals(List.of("[0]"), proposalsAfter(250));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2>0 0>2", "2>0 0>2 1>2 1?0"})
+    void shouldNotGoOnAloneAtOnceIfItMayBeTheIsolatedBroker(String reports) {
+        leadWithOnlyFollower(2);
+
+        assertEquals(List.of(), proposalsFor(reports));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldShrinkToItselfOnlyOverAWorkingLinkToTheController(int minIsr) {
+        // Given
+        broker.log(0).minInSyncReplicas(minIsr);
+        produce(1);
+        assertKept(ISOLATED, "acks=0 or 1");
+
+        // When: the followers lag
+        proposalsAfter(31_000);
+        timer.periodic.forEach(Runnable::run);
+        assertEquals(List.of(), proposalsAfter(0));
+        report("1>0 2>0");
+        timer.periodic.forEach(Runnable::run);
+
+        // Then
+        assertEquals(List.of("[0]"), proposalsAfter(0));
+    }
+
+    @Test
+    void shouldSayThatASlowFollowerStaysBecauseOfTheLinkToTheController() {
+        leadWithOnlyFollower(2);
+        proposalsAfter(31_000);
+        report("0>1 1>0");
+
+        timer.periodic.forEach(Runnable::run);
+
+        assertKept("0>1 1>0", "cannot connect to the controller");
     }
 
     @Test
