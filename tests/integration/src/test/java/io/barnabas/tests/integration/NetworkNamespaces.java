@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -20,6 +21,10 @@ public final class NetworkNamespaces implements AutoCloseable {
     /** The routing table whose gateway does not exist. */
     private static final String NOWHERE = "7";
 
+    /** Counts from a random start, so that two networks of one test never get the same addresses. */
+    private static final AtomicInteger NUMBERS =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(249));
+
     private final List<Runnable> repairs = new ArrayList<>();
     private final String name;
     private final String net;
@@ -27,7 +32,7 @@ public final class NetworkNamespaces implements AutoCloseable {
 
     private NetworkNamespaces(int size) {
         this.size = size;
-        int number = ThreadLocalRandom.current().nextInt(1, 250);
+        int number = 1 + NUMBERS.getAndIncrement() % 249;
         // Names of interfaces have 15 characters at most.
         this.name = "bb" + Long.toString(ProcessHandle.current().pid(), Character.MAX_RADIX) + "x" + number;
         this.net = "10.211." + number + ".";
