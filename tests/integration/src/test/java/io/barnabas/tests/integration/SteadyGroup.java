@@ -164,6 +164,11 @@ public final class SteadyGroup implements AutoCloseable {
         return commits.get();
     }
 
+    /** The checks that have failed so far, for example because a committed offset was lost. */
+    public List<String> violations() {
+        return List.copyOf(wrong);
+    }
+
     /** The offset after the highest one that was processed. */
     public int end(int partition) {
         synchronized (processed) {
