@@ -16,6 +16,7 @@ import io.netty.channel.unix.UnixChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
+import java.nio.channels.NotYetConnectedException;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Queue;
@@ -228,7 +229,7 @@ public final class DiskLoops extends MultiThreadIoEventLoopGroup {
                     && nio.ch() instanceof SocketChannel socket) {
                 socket.shutdownInput().shutdownOutput();
             }
-        } catch (IOException e) {
+        } catch (IOException | NotYetConnectedException e) {
             LOG.debug("{} is closed already", channel, e);
         }
     }

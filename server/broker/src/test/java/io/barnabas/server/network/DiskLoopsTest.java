@@ -38,6 +38,9 @@ class DiskLoopsTest {
         DiskLoops loops = new DiskLoops(1, "loop", transport.io(), transport.io(), spare -> {});
         EventLoopGroup acceptor = transport.newGroup(1, "acceptor");
         EventLoop regular = loops.next();
+        // Like a connection that its peer has reset, this one cannot be shut down.
+        Channel unconnected = transport.clientChannel().getConstructor().newInstance();
+        loops.register(unconnected).sync();
         CompletableFuture<Void> blocked = new CompletableFuture<>();
         CompletableFuture<Void> resumed = new CompletableFuture<>();
         Channel listener = new ServerBootstrap()
