@@ -1,11 +1,13 @@
 package io.barnabas.tools.restart;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.metadata.RestartReport;
 import io.barnabas.metadata.Roll;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The cluster, the shell and the clock of a rolling restart. Requests block, and fail with an {@link ApiException}. */
@@ -18,6 +20,9 @@ interface RollPorts {
 
     /** The advertised hosts of the running brokers. */
     Map<Integer, String> hosts() throws InterruptedException;
+
+    /** The partitions that are being reassigned. */
+    Set<TopicPartition> moves() throws InterruptedException;
 
     DescribeBalancerResponseData balancer() throws InterruptedException;
 

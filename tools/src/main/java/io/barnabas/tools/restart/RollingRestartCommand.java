@@ -1,9 +1,12 @@
 package io.barnabas.tools.restart;
 
+import static io.barnabas.common.Quantities.count;
+
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
 import io.barnabas.clients.admin.Admin;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeRestartsResponseData.RegisteredBroker;
 import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
 import io.barnabas.common.protocol.ApiException;
@@ -15,9 +18,11 @@ import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -170,6 +175,7 @@ public class RollingRestartCommand extends AdminTool {
         Roll roll = continues ? report.roll() : Roll.of("", List.of(), order(report));
         if (!abort) {
             plan(ports, roll.remaining());
+            warnOfMoves(ports);
         }
         if (!continues && !execute) {
             out.println("Nothing was changed. --execute restarts the brokers.");
@@ -214,6 +220,22 @@ public class RollingRestartCommand extends AdminTool {
             plan.append(check == null ? "" : RollingRestart.reasons(report, check));
         }
         out.println(plan);
+    }
+
+    private void warnOfMoves(RollPorts ports) throws InterruptedException {
+        try {
+            Set<TopicPartition> moves = ports.moves();
+            if (!moves.isEmpty()) {
+                err.println("Warning: a reassignment is moving " + count(moves.size(), "partition") + ", for example "
+                        + Collections.min(moves) + ". If a topic is compacted, a restart can make its copy begin again,"
+                        + " or bring deleted keys back. Let such moves end first: kafka-reassign-partitions.sh --list"
+                        + " shows them.");
+            }
+        } catch (ApiException e) {
+            // Only the controller knows the moves, and the roll may be meant to repair a controller that does not
+            // answer.
+            err.println("Warning: could not check for running reassignments. " + e.getMessage());
+        }
     }
 
     private int carryOut(RollPorts ports, Lease lease) {

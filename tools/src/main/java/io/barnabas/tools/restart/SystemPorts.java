@@ -3,6 +3,7 @@ package io.barnabas.tools.restart;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.common.Node;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.AlterRollRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
@@ -15,6 +16,7 @@ import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +53,11 @@ final class SystemPorts implements RollPorts {
     @Override
     public Map<Integer, String> hosts() throws InterruptedException {
         return get(admin.describeCluster(CALL)).nodes().stream().collect(Collectors.toMap(Node::id, Node::host));
+    }
+
+    @Override
+    public Set<TopicPartition> moves() throws InterruptedException {
+        return get(admin.listPartitionReassignments(null)).keySet();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.barnabas.tools.restart;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeRestartsResponseData;
 import io.barnabas.common.message.DescribeRestartsResponseData.RegisteredBroker;
@@ -27,6 +28,8 @@ final class FakePorts implements RollPorts {
     final Set<Integer> demoted = new HashSet<>();
     final Set<Integer> neverSafe = new HashSet<>();
     final Set<Integer> needed = new HashSet<>();
+    /** The partitions that are being reassigned. Null if the controller does not list them. */
+    Set<TopicPartition> moves = Set.of();
     /** The demotions and commands in their order. */
     final List<String> events = new ArrayList<>();
 
@@ -107,6 +110,14 @@ final class FakePorts implements RollPorts {
     @Override
     public Map<Integer, String> hosts() {
         return hosts;
+    }
+
+    @Override
+    public Set<TopicPartition> moves() {
+        if (moves == null) {
+            throw Errors.REQUEST_TIMED_OUT.exception();
+        }
+        return moves;
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.barnabas.tools.restart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.clients.admin.Admin;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.Roll;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -22,7 +24,7 @@ class RollingRestartCommandTest {
 
     private final FakePorts cluster = new FakePorts();
 
-    private void run(int exitCode, String text, String arguments) {
+    private String run(int exitCode, String text, String arguments) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         RollingRestartCommand command = new RollingRestartCommand(out, out) {
@@ -37,6 +39,7 @@ class RollingRestartCommandTest {
         String output = bytes.toString(StandardCharsets.UTF_8);
         assertEquals(exitCode, actual, output);
         assertTrue(output.contains(text), output);
+        return output;
     }
 
     private void assertEvents(String events) {
@@ -66,6 +69,26 @@ class RollingRestartCommandTest {
 
         assertEvents(WHOLE_ROLL);
         run(0, "No rolling restart", "--status");
+    }
+
+    @Test
+    void shouldWarnOfRunningMovesAndGoOn() {
+        assertFalse(run(0, "Nothing was changed", "").contains("Warning"));
+        cluster.moves = Set.of(new TopicPartition("t", 1), new TopicPartition("t", 0));
+
+        run(0, "Warning: a reassignment is moving 2 partitions, for example t-0.", "");
+        run(0, "Warning: a reassignment is moving", "--execute");
+
+        assertEvents(WHOLE_ROLL);
+    }
+
+    @Test
+    void shouldGoOnIfTheMovesCannotBeListed() {
+        cluster.moves = null;
+
+        run(0, "could not check for running reassignments", "--execute");
+
+        assertEvents(WHOLE_ROLL);
     }
 
     @Test
