@@ -196,14 +196,20 @@ public final class FollowerLog {
 
     /**
      * Empties the log after {@link #mustCopyAnew}. It deletes the records only if the leader has them all, and so does an ISR of at least
-     * two and at least min.insync.replicas. Otherwise it sets them aside.
+     * two and at least min.insync.replicas. Without that proof it sets an old log aside, but keeps the reassignment's own copy. With two
+     * replicas, every restart of the leader leaves an ISR of one, so stray logs of unfinished copies would fill the disk.
+     *
+     * @return false if the log is unchanged, and the copy continues at the risk of a missed tombstone
      */
-    public void truncateToStart(boolean leaderIsWhole) {
+    public boolean maybeTruncateToStart(boolean leaderIsWhole) {
         assert partition.isOnOwner();
         PartitionLog log = partition.log();
         long start = log.logStartOffset();
         int inSync = partition.state() instanceof Follower role ? role.isr().size() : 0;
         if (!leaderIsWhole || inSync < Math.max(2, log.config().minInSyncReplicas())) {
+            if (partition.isOwnCopy) {
+                return false;
+            }
             log.doubtTail();
             log.setAsideFrom(start);
         }
@@ -213,12 +219,14 @@ public final class FollowerLog {
             // That has reopened the transactions that span the start, whose markers the leader may have dropped.
             log.truncateFullyAndStartAt(start);
         }
+        return true;
     }
 
-    /** Notes that this log goes on with the records of the current leader. Thread-safe. */
+    /** Notes that this log goes on with the records of the current leader. Call it before the first append. Thread-safe. */
     public void onMatched(boolean isBeingAdded) {
         if (partition.state() instanceof Follower role && role.leaderEpoch() == leaderEpoch) {
             partition.copySource = isBeingAdded ? role.leaderId() : -1;
+            partition.isOwnCopy = isBeingAdded && (partition.isOwnCopy || logEndOffset() == logStartOffset());
         }
     }
 

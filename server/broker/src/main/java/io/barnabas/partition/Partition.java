@@ -71,6 +71,9 @@ public final class Partition {
     /** The leader that a reassignment is filling this replica from; -1 if there is none, or it is not known. */
     volatile int copySource = -1;
 
+    /** Whether this process has copied all records of the log during the running reassignment, from any leaders. */
+    volatile boolean isOwnCopy;
+
     private BooleanSupplier ownerCheck = () -> true;
 
     private final InSyncSet inSyncSet = new InSyncSet(this);
@@ -195,6 +198,7 @@ public final class Partition {
         if (fenced && leaderAndIsr.leaderEpoch() != current.leaderEpoch()) {
             // The reassignment may have been cancelled and begun again while this broker had no session.
             copySource = -1;
+            isOwnCopy = false;
         }
         takeLog(newLog, leaderAndIsr);
         state = current.toFollower(leaderAndIsr);

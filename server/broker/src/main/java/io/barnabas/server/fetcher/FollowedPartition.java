@@ -217,8 +217,18 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         response = data;
         if (isDiverging(data)) {
             hand(Task.DIVERGENCE);
+        } else if (mayDivergeUnseen(data)) {
+            hand(Task.RESTART);
         } else {
-            hand(mayDivergeUnseen(data) ? Task.RESTART : Task.APPEND);
+            noteMatch();
+            hand(Task.APPEND);
+        }
+    }
+
+    private void noteMatch() {
+        if (!matched) {
+            matched = true;
+            log.onMatched(isBeingAdded());
         }
     }
 
@@ -250,7 +260,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
         return OldLog.CONTINUE;
     }
 
-    /** Empties the log for a reassignment. {@link ReplicaFetcher#onRestored} follows. */
+    /** Empties the log for a reassignment, unless {@link FollowerLog#maybeTruncateToStart} keeps it. {@link ReplicaFetcher#onRestored} follows. */
     void beginCopyAnew() {
         phase = Phase.RESTORING;
         hand(Task.COPY_ANEW);
@@ -353,6 +363,7 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     /** Handles a response that changes nothing in the log. */
     void onNoNews(PartitionData data) {
         failures = 0;
+        noteMatch();
         noteLag(data, fetchOffset);
     }
 
@@ -410,11 +421,20 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     }
 
     private void copyAnew() {
-        LOG.info(
-                "The reassignment copies {} from its start, because its log may have missed tombstones",
-                topicPartition);
         phase = Phase.FETCHING;
-        log.truncateToStart(leaderIsWhole);
+        if (log.maybeTruncateToStart(leaderIsWhole)) {
+            LOG.info(
+                    "The reassignment copies {} from its start, because its log may have missed tombstones",
+                    topicPartition);
+        } else {
+            LOG.warn(
+                    "The reassignment continues its copy of {} from another leader, because {}. Deleted keys may come"
+                            + " back: run kafka-replica-verification.sh --compacted afterwards",
+                    topicPartition,
+                    leaderIsWhole
+                            ? "too few replicas are in sync to discard the copy"
+                            : "that leader does not say whether its log has gaps");
+        }
         log.onMatched(isBeingAdded());
     }
 
@@ -448,10 +468,6 @@ final class FollowedPartition implements Runnable, ThrottledPartitions.Candidate
     private void noteLag(PartitionData data, long endOffset) {
         lag = Math.max(0, data.highWatermark() - endOffset);
         caughtUp = lag == 0;
-        if (!matched) {
-            matched = true;
-            log.onMatched(isBeingAdded());
-        }
         repeatedError = null;
     }
 

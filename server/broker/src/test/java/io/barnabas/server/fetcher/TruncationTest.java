@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a follower truncates its log when it diverges from the leader's. */
 class TruncationTest {
@@ -188,10 +189,92 @@ class TruncationTest {
         assertEquals(next, replica.log.logEndOffset());
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1, true, 0", "2, 3, true, 0", "2, 1, false, 0", "1, 1, true, 40"})
+    void shouldContinueItsOwnCopyFromAnotherLeaderIfItMayNotDeleteIt(
+            int inSync, int minimum, boolean leaderAnswers, long leaderStart) {
+        // Given
+        Owned replica = targetWithOwnRecordAt(leaderStart);
+        InMemoryLog log = (InMemoryLog) replica.log;
+        log.minInSyncReplicas(minimum);
+        if (!leaderAnswers) {
+            replica.leaderIsWhole = new CompletableFuture<>();
+        }
+
+        // When the leader changes twice
+        for (int epoch = 2; epoch <= 3; epoch++) {
+            int leader = epoch == 2 ? 3 : 2;
+            broker.isr = inSync == 1 ? List.of(leader) : List.of(2, 3);
+            broker.follow(0, leader, epoch);
+            for (int i = 0; i <= FollowedPartition.MAX_LEADER_CHECKS; i++) {
+                broker.link().respond(response(data(0, 99, MemoryRecords.EMPTY)).setSessionId(0));
+                broker.loop.advance(FetcherFixture.BACKOFF_MS);
+            }
+        }
+        broker.link().respond(response(data(0, 99, records(leaderStart + 1, 0, "b"))));
+
+        // Then
+        assertEquals(List.of(), log.setAside());
+        assertEquals(leaderStart + 2, log.logEndOffset());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lost session", "earlier reassignment", "old log that was continued"})
+    void shouldSetALogAsideThatIsNotKnownToBeTheCopyOfThisReassignment(String what) {
+        // Given
+        Owned replica;
+        if (what.equals("old log that was continued")) {
+            replica = targetWithTwoRecords();
+            replica.leaderIsWhole = CompletableFuture.completedFuture(false);
+            broker.follow(0, 2, 1);
+            broker.link().respond(response(data(0, 9, records(2, 0, "c"))));
+            replica.leaderIsWhole = CompletableFuture.completedFuture(true);
+        } else {
+            replica = targetWithOwnRecordAt(0);
+            replica.isAdding = !what.equals("earlier reassignment");
+            replica.partition.setFenced(what.equals("lost session"));
+            broker.fetchers.unfollow(orders(0));
+            broker.follow(0, 2, 2);
+            if (!replica.isAdding) {
+                broker.link().respond(response(data(0, 9, MemoryRecords.EMPTY)));
+            }
+            replica.partition.setFenced(false);
+            replica.isAdding = true;
+        }
+
+        // When
+        broker.isr = List.of(3);
+        broker.follow(0, 3, 3);
+        broker.link().respond(response(data(0, 9, MemoryRecords.EMPTY)));
+
+        // Then
+        assertEquals(0, ((InMemoryLog) replica.log).setAside().get(0));
+        assertEquals(List.of("orders-0@0"), broker.link().requested());
+    }
+
+    /** A target that began without a log, and has copied the first record of leader 2. */
+    private Owned targetWithOwnRecordAt(long leaderStart) {
+        Owned replica = target();
+        broker.follow(0, 2, 1);
+        if (leaderStart > 0) {
+            broker.link().respond(response(error(0, Errors.OFFSET_OUT_OF_RANGE)));
+            broker.link().respond(offset(99));
+            broker.link().respond(offset(leaderStart));
+        }
+        broker.link().respond(response(data(0, 99, records(leaderStart, 0, "a"))));
+        assertEquals(leaderStart + 1, replica.log.logEndOffset());
+        return replica;
+    }
+
     private Owned targetWithTwoRecords() {
+        Owned replica = target();
+        replica.log.appendAsFollower(records(0, 0, "a", "b"), 0);
+        return replica;
+    }
+
+    private Owned target() {
         InMemoryLog log = new InMemoryLog();
         log.deletable(false);
-        log.appendAsFollower(records(0, 0, "a", "b"), 0);
         Owned replica = new Owned(orders(0), log);
         replica.isAdding = true;
         broker.owned.put(orders(0), replica);
