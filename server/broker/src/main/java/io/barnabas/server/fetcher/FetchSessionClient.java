@@ -7,11 +7,13 @@ import io.barnabas.common.message.FetchRequestData.FetchPartition;
 import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchRequestData.ForgottenTopic;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.fetcher.LogUpdater.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The follower's side of a fetch session (KIP-227). It tracks the partitions to fetch and sends only changes to the
@@ -20,6 +22,27 @@ import java.util.Objects;
 final class FetchSessionClient {
     private static final int NO_SESSION = 0;
     private static final int INITIAL_EPOCH = 0;
+
+    /** The place of one partition in the session. */
+    static final class Entry {
+        /** Whether the partition is fetched. */
+        private boolean wanted;
+
+        /** Whether the leader has it in the session. */
+        private boolean inSession;
+
+        /** Whether the next request must contain it. */
+        private boolean changed;
+
+        boolean isWanted() {
+            return wanted;
+        }
+
+        /** Whether the last request has fetched the partition at its present position. */
+        boolean wasRequested() {
+            return wanted && !changed;
+        }
+    }
 
     private final FetcherConfig config;
     private final Map<TopicPartition, FollowedPartition> wanted = new LinkedHashMap<>();
@@ -57,11 +80,11 @@ final class FetchSessionClient {
             withoutTopicId -= countWithoutId(before);
         }
         withoutTopicId += countWithoutId(partition);
-        partition.wanted = true;
+        partition.sessionEntry.wanted = true;
         if (before != null && before != partition) {
             replace(before, partition);
         }
-        if (partition.inSession) {
+        if (partition.sessionEntry.inSession) {
             // The leader applies a request's removals last, so this one would undo the addition.
             forgotten.remove(partition.topicPartition());
         }
@@ -70,14 +93,14 @@ final class FetchSessionClient {
 
     /** Replaces a partition's former role. The new one inherits its entry in the leader's session if that has the same key. */
     private void replace(FollowedPartition before, FollowedPartition partition) {
-        before.wanted = false;
-        if (!before.inSession) {
+        before.sessionEntry.wanted = false;
+        if (!before.sessionEntry.inSession) {
             return;
         }
         // A session by name has one entry for both ids. Removing the old one would remove the new one too.
         if (!FetcherVersions.isByTopicId(version) || before.topicId().equals(partition.topicId())) {
-            partition.inSession = true;
-            before.inSession = false;
+            partition.sessionEntry.inSession = true;
+            before.sessionEntry.inSession = false;
         } else {
             // Another topic of the same name: the request also removes the old one.
             forgotten.put(partition.topicPartition(), before);
@@ -92,8 +115,8 @@ final class FetchSessionClient {
     void remove(FollowedPartition partition) {
         if (wanted.remove(partition.topicPartition(), partition)) {
             withoutTopicId -= countWithoutId(partition);
-            partition.wanted = false;
-            if (partition.inSession) {
+            partition.sessionEntry.wanted = false;
+            if (partition.sessionEntry.inSession) {
                 forgotten.put(partition.topicPartition(), partition);
             }
         }
@@ -101,8 +124,8 @@ final class FetchSessionClient {
 
     /** Puts the partition's current position into the next request. */
     void markChanged(FollowedPartition partition) {
-        if (!partition.changed) {
-            partition.changed = true;
+        if (!partition.sessionEntry.changed) {
+            partition.sessionEntry.changed = true;
             changes.add(partition);
         }
     }
@@ -113,8 +136,8 @@ final class FetchSessionClient {
         FetchRequestData request = new FetchRequestData();
         request.setSessionId(sessionId).setSessionEpoch(epoch);
         if (epoch == INITIAL_EPOCH) {
-            wanted.values().forEach(partition -> partition.inSession = true);
-            forgotten.values().forEach(partition -> partition.inSession = false);
+            wanted.values().forEach(partition -> partition.sessionEntry.inSession = true);
+            forgotten.values().forEach(partition -> partition.sessionEntry.inSession = false);
             forgotten.clear();
             request.setTopics(topicsOf(wanted.values()));
             forgetChanges();
@@ -176,7 +199,7 @@ final class FetchSessionClient {
 
     private void forgetChanges() {
         for (FollowedPartition partition : changes) {
-            partition.changed = false;
+            partition.sessionEntry.changed = false;
         }
         changes.clear();
     }
@@ -194,9 +217,9 @@ final class FetchSessionClient {
         FetchTopic topic = null;
         for (int i = 0; i < now.size(); i++) {
             FollowedPartition partition = now.get(i);
-            partition.changed = false;
-            if (partition.wanted) {
-                partition.inSession = true;
+            partition.sessionEntry.changed = false;
+            if (partition.sessionEntry.wanted) {
+                partition.sessionEntry.inSession = true;
                 topic = topicFor(partition, topic, topics);
                 topic.partitions().add(positionOf(partition));
             }
@@ -205,7 +228,8 @@ final class FetchSessionClient {
         return topics;
     }
 
-    private static FetchTopic topicFor(FollowedPartition partition, FetchTopic last, List<FetchTopic> topics) {
+    private static FetchTopic topicFor(
+            FollowedPartition partition, @Nullable FetchTopic last, List<FetchTopic> topics) {
         String name = partition.topicPartition().topic();
         if (last != null && last.topic().equals(name) && last.topicId().equals(partition.topicId())) {
             return last;
@@ -230,12 +254,13 @@ final class FetchSessionClient {
     }
 
     private FetchPartition positionOf(FollowedPartition partition) {
+        Position position = partition.position();
         return new FetchPartition()
                 .setPartition(partition.topicPartition().partition())
                 .setCurrentLeaderEpoch(partition.leaderEpoch())
-                .setFetchOffset(partition.fetchOffset())
-                .setLastFetchedEpoch(config.versions().reportsDivergence() ? partition.lastFetchedEpoch() : -1)
-                .setLogStartOffset(partition.firstReadableOffset())
+                .setFetchOffset(position.fetchOffset())
+                .setLastFetchedEpoch(config.versions().reportsDivergence() ? position.lastFetchedEpoch() : -1)
+                .setLogStartOffset(position.firstReadableOffset())
                 .setPartitionMaxBytes(
                         partition.isDiskFull() ? 1 : config.replication().fetchMaxBytes());
     }
@@ -244,7 +269,7 @@ final class FetchSessionClient {
         List<ForgottenTopic> topics = new ArrayList<>();
         ForgottenTopic last = null;
         for (FollowedPartition partition : forgotten.values()) {
-            partition.inSession = false;
+            partition.sessionEntry.inSession = false;
             String name = partition.topicPartition().topic();
             if (last == null
                     || !Objects.equals(last.topic(), name)

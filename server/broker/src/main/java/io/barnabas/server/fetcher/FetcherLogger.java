@@ -47,7 +47,7 @@ final class FetcherLogger {
     void added(FollowedPartition partition) {
         removed.remove(partition.topicPartition());
         added.add(partition.topicPartition() + " (leaderEpoch=" + partition.leaderEpoch() + ", offset="
-                + partition.fetchOffset() + ")");
+                + partition.position().fetchOffset() + ")");
     }
 
     void removed(FollowedPartition partition) {
@@ -89,11 +89,7 @@ final class FetcherLogger {
     }
 
     /** Logs which records were truncated, if any. */
-    void truncated(FollowedPartition partition) {
-        Truncation truncation = partition.takeTruncation();
-        if (truncation == null) {
-            return;
-        }
+    void truncated(FollowedPartition partition, Truncation truncation) {
         if (truncation.isBelowHighWatermark()) {
             LOG.warn(
                     "{}Truncating {} to offset {} below high watermark {}",
@@ -122,7 +118,7 @@ final class FetcherLogger {
                 "{}Reset fetch offset for partition {} from {} to current leader's latest offset {}",
                 ident,
                 partition.topicPartition(),
-                partition.fetchOffset(),
+                partition.position().fetchOffset(),
                 leaderEnd);
     }
 
@@ -131,7 +127,7 @@ final class FetcherLogger {
                 "{}Reset fetch offset for partition {} from {} to current leader's start offset {}",
                 ident,
                 partition.topicPartition(),
-                partition.fetchOffset(),
+                partition.position().fetchOffset(),
                 leaderStart);
     }
 
@@ -141,14 +137,13 @@ final class FetcherLogger {
             LOG.warn(
                     "{}The leader has offset {} of {} only in tiered storage, and this replica could not start from there. It tries again: {}",
                     ident,
-                    partition.fetchOffset(),
+                    partition.position().fetchOffset(),
                     partition.topicPartition(),
                     failure.getMessage());
         }
     }
 
-    void applyFailed(FollowedPartition partition, RuntimeException failure) {
-        Errors error = FollowedPartition.errorOf(failure);
+    void applyFailed(FollowedPartition partition, Errors error, RuntimeException failure) {
         if (failure instanceof DiskFullException) {
             // The log or its directory logs this failure itself.
             LOG.debug("{}Partition {} pauses: {}", ident, partition.topicPartition(), failure.getMessage());
@@ -157,21 +152,21 @@ final class FetcherLogger {
                     "{}Found invalid messages during fetch for partition {} offset {}: {}",
                     ident,
                     partition.topicPartition(),
-                    partition.fetchOffset(),
+                    partition.position().fetchOffset(),
                     failure.getMessage());
         } else if (error == Errors.KAFKA_STORAGE_ERROR) {
             LOG.error(
                     "{}Error while processing data for partition {} at offset {}; it is marked as failed: {}",
                     ident,
                     partition.topicPartition(),
-                    partition.fetchOffset(),
+                    partition.position().fetchOffset(),
                     failure.getMessage());
         } else {
             LOG.error(
                     "{}Unexpected error occurred while processing data for partition {} at offset {}",
                     ident,
                     partition.topicPartition(),
-                    partition.fetchOffset(),
+                    partition.position().fetchOffset(),
                     failure);
         }
     }
@@ -202,7 +197,12 @@ final class FetcherLogger {
                         tp);
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID -> topicUnknown(partition, error);
             default ->
-                LOG.error("{}Error for partition {} at offset {}: {}", ident, tp, partition.fetchOffset(), error);
+                LOG.error(
+                        "{}Error for partition {} at offset {}: {}",
+                        ident,
+                        tp,
+                        partition.position().fetchOffset(),
+                        error);
         }
     }
 

@@ -17,6 +17,6 @@ record FollowerLag(FollowedPartition partition) implements NamedGauge {
 
     @Override
     public Object value() {
-        return partition.lag();
+        return partition.progress().lag();
     }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.server.fetcher;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -24,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fetchers of this broker. Each leader has up to num.replica.fetchers of them. A fetcher is opened for its first
@@ -43,7 +46,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
      */
     public record Ports(
             BrokerLinks links,
-            IntFunction<EndPoint> endPoints,
+            IntFunction<@Nullable EndPoint> endPoints,
             LongSupplier brokerEpoch,
             FollowerThrottle throttle,
             Metrics metrics) {}
@@ -52,7 +55,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     private static final class Leader {
         private final int id;
         private final Map<Integer, ReplicaFetcher> fetchers = new TreeMap<>();
-        private EndPoint endPoint;
+        private @Nullable EndPoint endPoint;
         private int partitions;
 
         Leader(int id) {
@@ -61,7 +64,8 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     }
 
     /** The leader that a partition follows. There is no fetcher while the leader's address is unknown. */
-    private record Role(OwnedPartition owned, Uuid topicId, int leaderId, int leaderEpoch, FollowedPartition fetched) {
+    private record Role(
+            OwnedPartition owned, Uuid topicId, int leaderId, int leaderEpoch, @Nullable FollowedPartition fetched) {
         boolean isSameAs(Uuid otherTopicId, int otherLeaderId, int otherLeaderEpoch, OwnedPartition otherOwned) {
             return leaderId == otherLeaderId
                     && leaderEpoch == otherLeaderEpoch
@@ -117,7 +121,8 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     private synchronized long maxLag() {
         long max = 0;
         for (Role role : roles.values()) {
-            max = Math.max(max, role.fetched() == null ? 0 : role.fetched().lag());
+            max = Math.max(
+                    max, role.fetched() == null ? 0 : role.fetched().progress().lag());
         }
         return max;
     }
@@ -135,7 +140,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     private synchronized int failedPartitions() {
         int failed = 0;
         for (Role role : roles.values()) {
-            boolean stopped = role.fetched() != null && role.fetched().phase() == FollowedPartition.Phase.STOPPED;
+            boolean stopped = role.fetched() != null && role.fetched().state() == FetchState.STOPPED;
             failed += stopped ? 1 : 0;
         }
         return failed;
@@ -145,7 +150,8 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
     public synchronized Map<TopicPartition, Errors> stuck() {
         Map<TopicPartition, Errors> stuck = new TreeMap<>();
         roles.forEach((tp, role) -> {
-            Errors error = role.fetched() == null ? null : role.fetched().repeatedError;
+            Errors error =
+                    role.fetched() == null ? null : role.fetched().progress().repeatedError();
             if (error != null) {
                 stuck.put(tp, error);
             }
@@ -266,14 +272,14 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
 
     @GuardedBy("this")
     private Role start(Role role) {
-        Leader leader = leaders.get(role.leaderId());
+        Leader leader = requireNonNull(leaders.get(role.leaderId()));
         ReplicaFetcher fetcher = fetcherOf(leader, role.owned());
         if (fetcher == null) {
             return role;
         }
         FollowedPartition fetched =
                 new FollowedPartition(role.owned(), role.topicId(), role.leaderEpoch(), fetcher, isInSync(role));
-        fetched.begin();
+        fetcher.add(fetched);
         return new Role(role.owned(), role.topicId(), role.leaderId(), role.leaderEpoch(), fetched);
     }
 
@@ -294,7 +300,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
      * address is unknown.
      */
     @GuardedBy("this")
-    private ReplicaFetcher fetcherOf(Leader leader, OwnedPartition owned) {
+    private @Nullable ReplicaFetcher fetcherOf(Leader leader, OwnedPartition owned) {
         Executor diskThreads = ReplicaFetcher.diskThreadsOf(owned);
         if (diskThreads != null && !blockingDisks.contains(diskThreads)) {
             blockingDisks.add(diskThreads);
@@ -331,7 +337,7 @@ public final class LeaderFetchers implements ReplicaFetchers, AutoCloseable {
         if (role.fetched() != null) {
             role.fetched().fetcher().remove(role.fetched());
         }
-        Leader leader = leaders.get(role.leaderId());
+        Leader leader = requireNonNull(leaders.get(role.leaderId()));
         leader.partitions--;
         if (leader.partitions == 0) {
             closeFetchers(leader);

@@ -11,11 +11,10 @@ import io.barnabas.common.message.OffsetForLeaderEpochRequestData.OffsetForLeade
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.fetcher.FollowedPartition.Phase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests from a leader the offsets that are needed before a partition can be fetched: the end of an epoch, the end of its log, or its
@@ -28,7 +27,7 @@ final class LeaderOffsetRequests {
     private final FetcherConfig config;
     private final Map<TopicPartition, FollowedPartition> open = new LinkedHashMap<>();
     private Map<TopicPartition, FollowedPartition> requested = Map.of();
-    private Phase requestedPhase;
+    private @Nullable FetchState requestedState;
 
     LeaderOffsetRequests(FetcherConfig config) {
         this.config = config;
@@ -43,7 +42,7 @@ final class LeaderOffsetRequests {
          *
          * @param epoch the leader epoch of the requested end offset; -1 for a start offset or if unknown
          */
-        void handleResponse(FollowedPartition partition, Phase phase, int epoch, long offset);
+        void handleResponse(FollowedPartition partition, int epoch, long offset);
     }
 
     void add(FollowedPartition partition) {
@@ -58,28 +57,23 @@ final class LeaderOffsetRequests {
         return open.isEmpty();
     }
 
-    /** Builds the next request, for all partitions that are in the same phase as the first. */
+    /** Builds the next request, for all partitions that are in the same state as the first. */
     ApiMessage next() {
-        requestedPhase = open.values().iterator().next().phase();
+        requestedState = open.values().iterator().next().state();
         requested = new LinkedHashMap<>();
         for (FollowedPartition partition : open.values()) {
-            if (partition.phase() == requestedPhase) {
+            if (partition.state() == requestedState) {
                 requested.put(partition.topicPartition(), partition);
             }
         }
-        return requestedPhase == Phase.TRUNCATING ? epochsRequest() : offsetsRequest();
+        return requestedState == FetchState.TRUNCATING ? epochsRequest() : offsetsRequest();
     }
 
     /** The version of the last request. */
     short version() {
-        return requestedPhase == Phase.TRUNCATING
+        return requestedState == FetchState.TRUNCATING
                 ? config.versions().offsetForLeaderEpoch()
                 : config.versions().listOffsets();
-    }
-
-    /** The partitions of the last request. */
-    List<FollowedPartition> requested() {
-        return new ArrayList<>(requested.values());
     }
 
     private ApiMessage epochsRequest() {
@@ -91,7 +85,7 @@ final class LeaderOffsetRequests {
                     .add(new OffsetForLeaderPartition()
                             .setPartition(partition.topicPartition().partition())
                             .setCurrentLeaderEpoch(partition.leaderEpoch())
-                            .setLeaderEpoch(partition.lastFetchedEpoch()));
+                            .setLeaderEpoch(partition.position().lastFetchedEpoch()));
         }
         return new OffsetForLeaderEpochRequestData()
                 .setReplicaId(config.brokerId())
@@ -106,7 +100,7 @@ final class LeaderOffsetRequests {
                     .add(new ListOffsetsPartition()
                             .setPartitionIndex(partition.topicPartition().partition())
                             .setCurrentLeaderEpoch(partition.leaderEpoch())
-                            .setTimestamp(requestedPhase == Phase.SEEKING_END ? LATEST : EARLIEST));
+                            .setTimestamp(requestedState == FetchState.SEEKING_END ? LATEST : EARLIEST));
         }
         return new ListOffsetsRequestData().setReplicaId(config.brokerId()).setTopics(new ArrayList<>(topics.values()));
     }
@@ -127,12 +121,13 @@ final class LeaderOffsetRequests {
         requested = Map.of();
     }
 
-    private FollowedPartition settle(String topic, int index) {
+    private @Nullable FollowedPartition settle(String topic, int index) {
         FollowedPartition partition = requested.remove(new TopicPartition(topic, index));
         return partition != null && open.remove(partition.topicPartition(), partition) ? partition : null;
     }
 
-    private void deal(FollowedPartition partition, short errorCode, int epoch, long offset, Listener answers) {
+    private void deal(
+            @Nullable FollowedPartition partition, short errorCode, int epoch, long offset, Listener answers) {
         if (partition == null) {
             return;
         }
@@ -140,7 +135,7 @@ final class LeaderOffsetRequests {
         if (error != Errors.NONE) {
             answers.onError(partition, error);
         } else {
-            answers.handleResponse(partition, requestedPhase, epoch, offset);
+            answers.handleResponse(partition, epoch, offset);
         }
     }
 }

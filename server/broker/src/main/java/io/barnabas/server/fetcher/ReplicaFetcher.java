@@ -1,5 +1,7 @@
 package io.barnabas.server.fetcher;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Backoff;
@@ -9,9 +11,11 @@ import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.FetchableTopicResponse;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.fetcher.FollowedPartition.Phase;
+import io.barnabas.server.fetcher.LogUpdater.Result;
+import io.barnabas.server.fetcher.OldLogCheck.Verdict;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;
 import io.barnabas.server.link.ResponseHandler;
@@ -23,11 +27,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates partitions from one leader: it sends a request, applies the response, and sends the next one. It runs on
@@ -55,11 +61,14 @@ final class ReplicaFetcher {
         CLOSED
     }
 
+    /** The part of a response that one partition applies to its log. */
+    private record Update(FollowedPartition partition, CompletableFuture<Result> result) {}
+
     private final FetcherConfig config;
     private final LongSupplier brokerEpoch;
     private final FollowerThrottle throttle;
     private final BrokerLink link;
-    private final Executor diskThreads;
+    private final @Nullable Executor diskThreads;
     private final Runnable regroup;
     private final FetcherLogger log;
     private final FetcherMeters meters;
@@ -73,11 +82,11 @@ final class ReplicaFetcher {
     private final Queue<Runnable> commands = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final AtomicInteger unapplied = new AtomicInteger();
-    private final List<FollowedPartition> touched = new ArrayList<>();
+    private final List<Update> updates = new ArrayList<>();
     private final ResponseHandler onFetched = new FetchHandler();
     private final ResponseHandler responseHandler = new LeaderResponseHandler();
     private Activity activity = Activity.IDLE;
-    private Runnable releaseResponse;
+    private @Nullable Runnable releaseResponse;
     private int failures;
     private int backoffs;
 
@@ -91,7 +100,7 @@ final class ReplicaFetcher {
             FetcherLogger log,
             FetcherMeters meters,
             BrokerLink link,
-            Executor diskThreads,
+            @Nullable Executor diskThreads,
             Runnable regroup) {
         this.diskThreads = diskThreads;
         this.regroup = regroup;
@@ -119,7 +128,7 @@ final class ReplicaFetcher {
     // ---------------------------------------------------------------- from any thread
 
     /** The threads on which the partition's appends wait for the disk now, or null if they do not wait. */
-    static Executor diskThreadsOf(OwnedPartition partition) {
+    static @Nullable Executor diskThreadsOf(OwnedPartition partition) {
         PartitionLog log = partition.partition().log();
         return log.appendsMayBlock() ? log.diskThreads() : null;
     }
@@ -132,6 +141,11 @@ final class ReplicaFetcher {
         return diskThreadsOf(partition) == diskThreads;
     }
 
+    /** Whether the caller runs on this fetcher's loop. For assertions. */
+    boolean inLoop() {
+        return link.inLoop();
+    }
+
     /** Its name in metrics. */
     String name() {
         return meters.clientId();
@@ -142,9 +156,9 @@ final class ReplicaFetcher {
         return meters.rate();
     }
 
-    /** Adds a partition, which knows its position. */
+    /** Adds a new partition, as soon as its owner has read the log's position. */
     void add(FollowedPartition partition) {
-        command(() -> onAdded(partition));
+        var unused = partition.begin().thenAccept(result -> command(() -> onAdded(partition, result)));
     }
 
     void remove(FollowedPartition partition) {
@@ -191,7 +205,7 @@ final class ReplicaFetcher {
         proceed();
     }
 
-    private void onAdded(FollowedPartition partition) {
+    private void onAdded(FollowedPartition partition, Result begun) {
         if (activity == Activity.CLOSED || partition.isReleased()) {
             return;
         }
@@ -200,13 +214,13 @@ final class ReplicaFetcher {
         if (before != null && before != partition) {
             offsetRequests.remove(before);
         }
-        log.added(partition);
         if (activity == Activity.BACKING_OFF) {
             // A new role arrived. The controller may know that the leader is back, so the pause ends.
             backoffs++;
             activity = Activity.IDLE;
         }
-        settle(partition);
+        settle(partition, begun);
+        log.added(partition);
     }
 
     private void onRemoved(FollowedPartition partition) {
@@ -228,7 +242,7 @@ final class ReplicaFetcher {
 
     /** Sends the next request to the leader if it is due. */
     private void proceed() {
-        assert link.inLoop();
+        assert inLoop();
         if (activity != Activity.IDLE) {
             return;
         }
@@ -306,20 +320,13 @@ final class ReplicaFetcher {
         }
 
         @Override
-        public void handleResponse(FollowedPartition partition, Phase phase, int epoch, long offset) {
-            touch(partition);
-            switch (phase) {
-                case TRUNCATING -> partition.onLeaderEpochEnd(epoch, offset);
-                case SEEKING_END -> {
-                    log.resetToLeaderEnd(partition, offset);
-                    partition.onLeaderEnd(offset);
-                }
-                case SEEKING_START -> {
-                    log.resetToLeaderStart(partition, offset);
-                    partition.onLeaderStart(offset);
-                }
-                default -> throw new IllegalStateException("No question is asked in phase " + phase);
+        public void handleResponse(FollowedPartition partition, int epoch, long offset) {
+            if (partition.state() == FetchState.SEEKING_END) {
+                log.resetToLeaderEnd(partition, offset);
+            } else if (partition.state() == FetchState.SEEKING_START) {
+                log.resetToLeaderStart(partition, offset);
             }
+            await(partition, partition.onLeaderOffset(epoch, offset));
         }
     }
 
@@ -328,7 +335,7 @@ final class ReplicaFetcher {
      * of it is processed.
      */
     private void beginApplying(Runnable release) {
-        assert link.inLoop();
+        assert inLoop();
         if (activity == Activity.IN_FLIGHT) {
             activity = Activity.APPLYING;
         }
@@ -336,9 +343,11 @@ final class ReplicaFetcher {
         unapplied.set(1);
     }
 
-    private void touch(FollowedPartition partition) {
-        touched.add(partition);
+    /** Makes the next request wait for the update of a partition. */
+    private void await(FollowedPartition partition, CompletableFuture<Result> result) {
+        updates.add(new Update(partition, result));
         unapplied.incrementAndGet();
+        var unused = result.thenRun(this::onApplied);
     }
 
     private void apply(FetchableTopicResponse topic) {
@@ -351,8 +360,8 @@ final class ReplicaFetcher {
         for (int i = 0; i < answers.size(); i++) {
             PartitionData response = answers.get(i);
             FollowedPartition partition = partitions.get(response.partitionIndex());
-            // A changed partition was not in the request. The response belongs to its former role.
-            if (partition != null && partition.wanted && !partition.changed && !partition.isReleased()) {
+            // If the partition was not in the request, the response belongs to its former role.
+            if (partition != null && partition.sessionEntry.wasRequested() && !partition.isReleased()) {
                 apply(partition, response);
             }
         }
@@ -392,17 +401,11 @@ final class ReplicaFetcher {
             if (bytes > 0 && throttle.isThrottled(partition.topicPartition())) {
                 throttle.record(bytes);
             }
-            switch (partition.checkOldLog(response)) {
-                case CONTINUE -> {
-                    touch(partition);
-                    partition.append(response);
-                }
+            Verdict verdict = partition.checkOldLog(response);
+            switch (verdict) {
+                case CONTINUE -> await(partition, partition.onNews(response));
                 case WAIT -> delay(partition, Errors.LEADER_NOT_AVAILABLE);
-                case EMPTY -> {
-                    // That can copy a whole segment, for which the other partitions must not wait.
-                    session.remove(partition);
-                    partition.beginCopyAnew();
-                }
+                case LEADER_IS_WHOLE, LEADER_IS_SILENT -> copyAnew(partition, verdict == Verdict.LEADER_IS_WHOLE);
             }
         } else {
             partition.onNoNews(response);
@@ -411,7 +414,7 @@ final class ReplicaFetcher {
 
     private void onOutOfRange(FollowedPartition partition) {
         boolean asksForEpoch = partition.outOfRange == 1 && partition.mayLeaderLackEpochs();
-        partition.phase(asksForEpoch ? Phase.TRUNCATING : Phase.SEEKING_END);
+        partition.transitionTo(asksForEpoch ? FetchState.TRUNCATING : FetchState.SEEKING_END);
         if (partition.outOfRange == 0) {
             session.remove(partition);
             offsetRequests.add(partition);
@@ -422,24 +425,26 @@ final class ReplicaFetcher {
         partition.outOfRange++;
     }
 
+    /** Lets a reassignment empty the log. Setting it aside can copy a whole segment, so the other partitions do not wait for that. */
+    private void copyAnew(FollowedPartition partition, boolean leaderIsWhole) {
+        session.remove(partition);
+        var unused = partition.copyAnew(leaderIsWhole).thenAccept(result -> command(() -> settle(partition, result)));
+    }
+
     /** Lets the partition start from tiered storage. The other partitions do not wait for the store. */
     private void restore(FollowedPartition partition, long leaderLogStartOffset) {
         session.remove(partition);
-        var unused = partition.restore(leaderLogStartOffset).exceptionally(failure -> {
-            command(() -> {
-                if (!partition.isReleased()) {
-                    log.restoreFailed(partition, Futures.cause(failure));
-                    partition.phase(Phase.FETCHING);
-                    delay(partition, Errors.OFFSET_MOVED_TO_TIERED_STORAGE);
-                }
-            });
-            return null;
-        });
-    }
-
-    /** Continues with a partition whose owner has emptied its log or started it from the tier, or has failed to. Called on any thread. */
-    void onRestored(FollowedPartition partition) {
-        command(() -> settle(partition));
+        var unused = partition
+                .restore(leaderLogStartOffset)
+                .whenComplete((result, failure) -> command(() -> {
+                    if (failure == null) {
+                        settle(partition, result);
+                    } else if (!partition.isReleased()) {
+                        log.restoreFailed(partition, Futures.cause(failure));
+                        partition.abortRestore();
+                        delay(partition, Errors.OFFSET_MOVED_TO_TIERED_STORAGE);
+                    }
+                }));
     }
 
     private void endApplying(boolean pause) {
@@ -454,7 +459,7 @@ final class ReplicaFetcher {
     }
 
     /** Notes that a partition has applied its part of the response. Called on any thread. */
-    void onApplied() {
+    private void onApplied() {
         if (unapplied.decrementAndGet() == 0) {
             Loop.tryExecute(link.loop(), () -> {
                 onAllApplied();
@@ -464,34 +469,36 @@ final class ReplicaFetcher {
     }
 
     private void onAllApplied() {
-        Runnable release = releaseResponse;
+        Runnable release = requireNonNull(releaseResponse);
         releaseResponse = null;
         release.run();
         if (activity == Activity.APPLYING) {
             activity = Activity.IDLE;
         }
-        for (int i = 0; i < touched.size(); i++) {
-            settle(touched.get(i));
+        for (Update update : updates) {
+            settle(update.partition(), update.result().join());
         }
-        touched.clear();
+        updates.clear();
     }
 
-    /** Decides the partition's next step after its owner has run the event. */
-    private void settle(FollowedPartition partition) {
-        assert link.inLoop();
-        RuntimeException failure = partition.takeFailure();
-        log.truncated(partition);
+    /** Decides the partition's next step after an update of its log. */
+    private void settle(FollowedPartition partition, Result result) {
+        partition.endUpdate(result);
+        if (result.truncation() != null) {
+            log.truncated(partition, result.truncation());
+        }
         if (partition.isReleased() || activity == Activity.CLOSED) {
             return;
         }
+        RuntimeException failure = result.failure();
         if (failure != null) {
-            log.applyFailed(partition, failure);
-            boolean diskFailed = FollowedPartition.errorOf(failure) == Errors.KAFKA_STORAGE_ERROR;
+            Errors error = failure instanceof ApiException known ? known.error() : Errors.UNKNOWN_SERVER_ERROR;
+            log.applyFailed(partition, error, failure);
             // A full disk can get room again without a new role, so its partitions keep trying.
-            if (diskFailed && !(failure instanceof DiskFullException)) {
+            if (error == Errors.KAFKA_STORAGE_ERROR && !(failure instanceof DiskFullException)) {
                 stop(partition);
             } else {
-                delay(partition, FollowedPartition.errorOf(failure));
+                delay(partition, error);
             }
             return;
         }
@@ -500,19 +507,19 @@ final class ReplicaFetcher {
     }
 
     private void schedule(FollowedPartition partition) {
-        switch (partition.phase()) {
+        switch (partition.state()) {
             case FETCHING -> {
                 if (throttled.mustWait(partition)) {
                     session.remove(partition);
                     throttled.add(partition);
-                } else if (partition.wanted) {
+                } else if (partition.sessionEntry.isWanted()) {
                     session.markChanged(partition);
                 } else {
                     session.add(partition);
                 }
             }
             case TRUNCATING, SEEKING_END, SEEKING_START -> offsetRequests.add(partition);
-            case RESTORING -> {}
+            case UPDATING -> {}
             case STOPPED -> stop(partition);
         }
     }
@@ -534,7 +541,7 @@ final class ReplicaFetcher {
 
     /** Stops fetching the partition until there is a new role. */
     private void stop(FollowedPartition partition) {
-        partition.phase(Phase.STOPPED);
+        partition.transitionTo(FetchState.STOPPED);
         session.remove(partition);
         offsetRequests.remove(partition);
     }
@@ -547,7 +554,7 @@ final class ReplicaFetcher {
     private void delay(FollowedPartition partition, int failuresInARow, Errors error) {
         // A full disk is reported by itself.
         if (failuresInARow >= FAILURES_UNTIL_STUCK && !partition.isDiskFull()) {
-            partition.repeatedError = error;
+            partition.progress().onStuck(error);
         }
         session.remove(partition);
         offsetRequests.remove(partition);
@@ -567,7 +574,7 @@ final class ReplicaFetcher {
     }
 
     private void backOffAfter(LinkException failure) {
-        assert link.inLoop();
+        assert inLoop();
         if (activity == Activity.CLOSED) {
             return;
         }

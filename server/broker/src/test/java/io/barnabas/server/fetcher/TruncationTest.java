@@ -104,7 +104,7 @@ class TruncationTest {
         broker.follow(0, 2, 1);
 
         // When
-        for (int i = 0; i <= FollowedPartition.MAX_LEADER_CHECKS; i++) {
+        for (int i = 0; i <= OldLogCheck.MAX_WAITS; i++) {
             assertEquals(2, replica.log.logEndOffset());
             broker.link().respond(response(data(0, 9, MemoryRecords.EMPTY)).setSessionId(0));
             broker.loop.advance(FetcherFixture.BACKOFF_MS);
@@ -206,7 +206,7 @@ class TruncationTest {
             int leader = epoch == 2 ? 3 : 2;
             broker.isr = inSync == 1 ? List.of(leader) : List.of(2, 3);
             broker.follow(0, leader, epoch);
-            for (int i = 0; i <= FollowedPartition.MAX_LEADER_CHECKS; i++) {
+            for (int i = 0; i <= OldLogCheck.MAX_WAITS; i++) {
                 broker.link().respond(response(data(0, 99, MemoryRecords.EMPTY)).setSessionId(0));
                 broker.loop.advance(FetcherFixture.BACKOFF_MS);
             }

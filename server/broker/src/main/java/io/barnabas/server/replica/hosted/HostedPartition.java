@@ -247,7 +247,7 @@ public final class HostedPartition implements OwnedPartition {
     public void onReplicated(int bytes) {
         countProducers();
         traffic.markBroker(TrafficMetric.REPLICATION_BYTES_IN, bytes);
-        if (isAdding(partition.localBrokerId())) {
+        if (isBeingAdded()) {
             traffic.markBroker(TrafficMetric.REASSIGNMENT_BYTES_IN, bytes);
         }
     }

@@ -42,6 +42,11 @@ public interface OwnedPartition {
         return false;
     }
 
+    /** Whether a reassignment brings the partition to this broker. Thread-safe. */
+    default boolean isBeingAdded() {
+        return isAdding(partition().localBrokerId());
+    }
+
     /** Asks whether the replica on that broker has no gaps and no known corruption. It fails without a clear answer. Thread-safe. */
     default CompletableFuture<Boolean> isWholeOn(int brokerId) {
         return CompletableFuture.failedFuture(Errors.BROKER_NOT_AVAILABLE.exception());
