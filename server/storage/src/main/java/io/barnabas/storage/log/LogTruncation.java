@@ -305,7 +305,10 @@ public final class LogTruncation {
         try {
             List<LogSegment> gone = local.removeSegmentsAbove(offset);
             if (tail == null) {
-                deleter.delete(gone);
+                // A log that is emptied is copied again at once. With the usual delay, the disk would need room for
+                // both copies.
+                boolean empties = offset <= offsets.logStartOffset();
+                deleter.delete(gone, empties ? 0 : local.config().fileDeleteDelayMs());
             } else {
                 tail.take(gone);
                 deleter.deleteMarked(gone, gone);

@@ -34,11 +34,16 @@ final class SegmentDeleter {
 
     /** Deletes the segments and their producer snapshots. */
     void delete(List<LogSegment> gone) throws IOException {
+        delete(gone, local.config().fileDeleteDelayMs());
+    }
+
+    /** As {@link #delete(List)}, with a delay other than {@code file.delete.delay.ms}. */
+    void delete(List<LogSegment> gone, long delayMs) throws IOException {
         assert local.holdsLock();
         for (LogSegment segment : gone) {
             segment.changeFileSuffixes("", LogFileNames.DELETED);
         }
-        deleteMarked(gone, gone);
+        schedule(gone, gone, delayMs);
     }
 
     /**
@@ -47,6 +52,10 @@ final class SegmentDeleter {
      * @param withSnapshots the segments among them whose producer snapshots go too
      */
     void deleteMarked(List<LogSegment> gone, List<LogSegment> withSnapshots) throws IOException {
+        schedule(gone, withSnapshots, local.config().fileDeleteDelayMs());
+    }
+
+    private void schedule(List<LogSegment> gone, List<LogSegment> withSnapshots, long delayMs) throws IOException {
         assert local.holdsLock();
         List<Path> snapshots = new ArrayList<>();
         for (LogSegment segment : withSnapshots) {
@@ -57,12 +66,7 @@ final class SegmentDeleter {
         }
         if (!gone.isEmpty()) {
             marked.addAll(gone);
-            local.context()
-                    .scheduler()
-                    .schedule(
-                            () -> deleteFiles(gone, snapshots),
-                            local.config().fileDeleteDelayMs(),
-                            TimeUnit.MILLISECONDS);
+            local.context().scheduler().schedule(() -> deleteFiles(gone, snapshots), delayMs, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -35,6 +35,15 @@ class LogTruncationTest extends FiveSegments {
         assertEquals(2, log.highWatermark());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 3"})
+    void shouldFreeTheDiskWithoutDelayOnlyIfTheLogIsEmptied(long offset, int waitingSegments) throws IOException {
+        log.truncateTo(offset);
+        fixture.scheduler.advance(0);
+
+        assertEquals(waitingSegments, filesOf(".log.deleted").size());
+    }
+
     @Test
     void shouldTellTheCleanerAndReadersOfATruncationButNotOfOneAtTheEnd() {
         // Given
