@@ -74,6 +74,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Issues the certificates of KeyStoresContractTest. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-pkitesting</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Shared fixtures and TimeLimits. -->
     <dependency>
       <groupId>io.barnabas</groupId>

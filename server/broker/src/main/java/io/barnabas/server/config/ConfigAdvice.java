@@ -68,6 +68,7 @@ final class ConfigAdvice {
         }
         messageFormat(config, warnings);
         config.listeners().listeners().forEach(listener -> uncheckedClaims(config, listener, warnings));
+        config.listeners().listeners().forEach(listener -> missingKeyStore(config, listener, warnings));
         if (!withoutEffect.isEmpty()) {
             warnings.add("Configurations of features this release does not have are ignored: "
                     + String.join(", ", withoutEffect));
@@ -125,6 +126,16 @@ final class ConfigAdvice {
         } else if (format.isLessThan(MetadataVersion.IBP_0_11_0_IV0)) {
             warnings.add("Configuration log.message.format.version=" + configured + " is ignored: this release writes"
                     + " only the record format of Kafka 0.11 and later. Records are converted for older consumers.");
+        }
+    }
+
+    private static void missingKeyStore(KafkaConfig config, Listener listener, List<String> warnings) {
+        if (listener.securityProtocol().usesTls()) {
+            Map<String, Object> tls = new ListenerSettings(config, listener.name()).tls();
+            if (tls.get("ssl.keystore.location") == null && tls.get("ssl.keystore.certificate.chain") == null) {
+                warnings.add("The listener " + listener.name() + " has no certificate, so no client can connect to it."
+                        + " Set ssl.keystore.location, or remove the listener.");
+            }
         }
     }
 

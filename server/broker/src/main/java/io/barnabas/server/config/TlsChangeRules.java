@@ -67,7 +67,7 @@ public final class TlsChangeRules {
             KafkaConfig config, String listener, List<X509Certificate> present, TlsContext renewed) {
         throwIfOtherNames(listener, new ListenerSettings(config, listener), present, renewed.ownCertificates());
         if (config.listeners().betweenBrokers().contains(listener)) {
-            TrustCheck.throwIfNotTrusted(renewed);
+            TrustCheck.throwIfNotTrusted(listener, renewed);
         }
     }
 

@@ -3,29 +3,56 @@ package io.barnabas.server.config;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.tls.TlsContext;
 import java.nio.ByteBuffer;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.PKIXReason;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
 /** Checks with a handshake in memory that brokers accept each other. */
-final class TrustCheck {
+public final class TrustCheck {
     private static final String HOST = "localhost";
     private static final int MAX_STEPS = 1_000;
 
     private TrustCheck() {}
 
     /**
-     * Checks that brokers with these TLS settings trust each other.
+     * Checks that brokers with these TLS settings trust each other. It does not check host names.
      *
-     * @throws ConfigException if the trust store does not accept the certificate
+     * @throws ConfigException if the handshake fails; the message names the cause and the cure
      */
-    static void throwIfNotTrusted(TlsContext tls) {
+    public static void throwIfNotTrusted(String listener, TlsContext tls) {
         try {
             connect(tls, tls);
         } catch (SSLException e) {
-            throw new ConfigException("Other brokers would not accept the new certificate: " + e.getMessage());
+            throw new ConfigException("Other brokers would not accept the certificate of listener " + listener
+                    + ", through which they connect. " + causeAndCure(e));
         }
+    }
+
+    private static String causeAndCure(SSLException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateExpiredException) {
+                return "It has expired, or an authority in its chain has (" + cause.getMessage()
+                        + "). Put a renewed certificate into ssl.keystore.location.";
+            } else if (cause instanceof CertificateNotYetValidException) {
+                return "It is not valid yet (" + cause.getMessage()
+                        + "). Check this machine's clock, or keep the previous certificate until that time.";
+            } else if (cause instanceof CertPathBuilderException
+                    || (cause instanceof CertPathValidatorException invalid
+                            && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR)) {
+                return "The trust store lacks the authority (CA) that has issued it. Add that authority to"
+                        + " ssl.truststore.location on all brokers first, or put a certificate of a trusted authority,"
+                        + " with its whole chain, into ssl.keystore.location.";
+            }
+        }
+        return "A test handshake has failed: " + failure.getMessage() + ". Check that ssl.keystore.location has a"
+                + " private key with a certificate for servers, and with ssl.client.auth also for clients. Its issuer"
+                + " must be in ssl.truststore.location, and its key must fit ssl.cipher.suites.";
     }
 
     /**
@@ -57,7 +84,12 @@ final class TrustCheck {
         // The names are compared by the clients that connect later. Null would leave the algorithm as it is.
         parameters.setEndpointIdentificationAlgorithm("");
         clientEngine.setSSLParameters(parameters);
-        handshake(clientEngine, serverEngine);
+        try {
+            handshake(clientEngine, serverEngine);
+        } catch (RuntimeException e) {
+            // The JDK reports an empty trust store like this.
+            throw new SSLException(e.getMessage(), e);
+        }
     }
 
     private static void handshake(SSLEngine client, SSLEngine server) throws SSLException {

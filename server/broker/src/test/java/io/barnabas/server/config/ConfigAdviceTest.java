@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigAdviceTest {
-    private static final String OAUTH = "listeners=PLAINTEXT://:9092,SASL_SSL://:9093;"
+    private static final String OAUTH = "listeners=PLAINTEXT://:9092,SASL_SSL://:9093;ssl.keystore.location=broker.jks;"
             + "sasl.enabled.mechanisms=OAUTHBEARER;sasl.oauthbearer.jwks.endpoint.url=https://provider/keys;";
 
     @Test

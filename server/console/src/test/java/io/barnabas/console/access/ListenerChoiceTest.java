@@ -76,6 +76,8 @@ class ListenerChoiceTest {
                 "sasl.mechanism.inter.broker.protocol", "PLAIN"));
         settings.put("ssl.keystore.type", "PEM");
         settings.put("ssl.keystore.location", keyStore.toString());
+        settings.put("ssl.truststore.type", "PEM");
+        settings.put("ssl.truststore.location", keyStore.toString());
         settings.put("listener.name.mtls.ssl.client.auth", "required");
         settings.put("listener.name.optional.ssl.client.auth", "requested");
         settings.put(

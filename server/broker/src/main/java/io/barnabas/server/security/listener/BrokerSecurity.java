@@ -11,6 +11,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.Listener;
 import io.barnabas.server.config.ListenerSettings;
 import io.barnabas.server.config.TlsChangeRules;
+import io.barnabas.server.config.TrustCheck;
 import io.barnabas.server.config.keys.SaslConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.config.keys.SslConfigs;
@@ -200,7 +201,7 @@ public final class BrokerSecurity {
         ListenerSettings settings = new ListenerSettings(config, listener.name());
         return new ListenerSecurity(
                 protocol,
-                protocol.usesTls() ? TlsContext.forServer(serverTls(settings, protocol)) : null,
+                protocol.usesTls() ? initialTls(config, listener) : null,
                 protocol == SecurityProtocol.SSL
                         ? new CertificateNames(settings.get(SslConfigs.SSL_PRINCIPAL_MAPPING_RULES))
                         : UnaryOperator.identity(),
@@ -212,6 +213,23 @@ public final class BrokerSecurity {
                         settings.get(SaslConfigs.SASL_SERVER_MAX_RECEIVE_SIZE),
                         config.get(SecurityConfigs.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS)),
                 plugins);
+    }
+
+    /**
+     * Reads the certificates of a listener that opens. If other brokers would refuse the certificate of the listener between brokers,
+     * this broker must not start: otherwise a rolling restart would give it to all brokers, and replication would stop. Like Apache
+     * Kafka, it checks no other listener, because their clients may have other trust stores.
+     */
+    private static TlsContext initialTls(KafkaConfig config, Listener listener) {
+        TlsConfig settings = serverTls(new ListenerSettings(config, listener.name()), listener.securityProtocol());
+        if (listener.name().equals(config.listeners().interBrokerListenerName())) {
+            TlsContext tls = TlsContext.forServer(settings);
+            TrustCheck.throwIfNotTrusted(listener.name(), tls);
+            return tls;
+        }
+        // Apache Kafka starts without a key store here, and only a client's context allows that. All handshakes of the
+        // listener then fail, which ConfigAdvice warns of.
+        return settings.keyStore().isPresent() ? TlsContext.forServer(settings) : TlsContext.forClient(settings);
     }
 
     /** Returns a listener's TLS settings. Clients of SASL_SSL need no certificate unless their own listener requires it. */
