@@ -129,7 +129,11 @@ public final class BrokerProblems {
         return new DescribeProblemsResponseData()
                 .setProblems(Stream.of(
                                 List.of(noZooKeeper(), links.describe(), wrongClock()),
-                                List.of(failedDirectories(), hangingDirectories(), fullDirectories()),
+                                List.of(
+                                        failedDirectories(),
+                                        hangingDirectories(),
+                                        fullDirectories(),
+                                        waitingCleanings()),
                                 List.of(remainingLogs(), gaps(), failedLoads(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(stalledLeaders()),
@@ -201,6 +205,16 @@ public final class BrokerProblems {
                 .toList();
         full.forEach(dir -> add(problem, "", dir.path() + " is full."));
         return withOutageIfLeading(problem, full);
+    }
+
+    private DescribedProblem waitingCleanings() {
+        DescribedProblem problem = problem(
+                "Logs without room for compaction",
+                "They keep growing, because the cleaner needs room for the compacted copy of a segment, which can be as"
+                        + " large as segment.bytes. Enlarge the volume, delete other records, or move partitions away."
+                        + " The cleaner tries again by itself. See \"Full disks\" in docs/storage.md.");
+        logs.cleaning().waitingForRoom().forEach((tp, reason) -> add(problem, tp.topic(), tp + ": " + reason));
+        return problem;
     }
 
     /** Marks the problem as an outage if a leader has its log in one of these directories. A fenced one may have a successor. */

@@ -23,8 +23,11 @@ import io.barnabas.metadata.TopicHold;
 import io.barnabas.partition.Batches;
 import io.barnabas.server.replica.ReplicaFixture;
 import io.barnabas.storage.log.LogConfig;
+import io.barnabas.storage.log.LogDir;
+import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.UnifiedLog;
 import io.barnabas.storage.log.cleaner.TombstoneHolds.Hold;
+import io.barnabas.storage.manager.LogCleaning;
 import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.manager.LogManagers;
 import java.io.IOException;
@@ -87,6 +90,33 @@ class BrokerProblemsTest {
 
         update("orders");
         assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldNameALogWithoutRoomForCompaction() {
+        logs.useCleaning(new LogCleaning() {
+            @Override
+            public Map<TopicPartition, String> waitingForRoom() {
+                return Map.of(log.topicPartition(), "No room");
+            }
+
+            @Override
+            public boolean isEnabled() {
+                return true;
+            }
+
+            @Override
+            public void onTruncated(RewritableLog truncated) {}
+
+            @Override
+            public void forget(TopicPartition topicPartition, LogDir dir) {}
+
+            @Override
+            public void onMoved(RewritableLog from, RewritableLog to) {}
+        });
+
+        assertEquals(List.of("Logs without room for compaction"), titles());
+        assertEquals(List.of("orders-0: No room."), examples());
     }
 
     @Test

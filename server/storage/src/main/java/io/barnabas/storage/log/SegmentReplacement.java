@@ -67,14 +67,15 @@ public final class SegmentReplacement implements AutoCloseable {
     }
 
     /**
-     * Checks that a write leaves the last part of the volume's reserve free. A check at the start is not enough: others write too, and
-     * replaced segments are deleted only later.
+     * Checks that a write to the new segment leaves enough room for the other writers of the volume. A check at the start could not
+     * tell: the size of a compacted copy is not known beforehand, and others write too.
      *
      * @throws DiskFullException if it does not
      */
     public void throwIfNoRoomFor(int bytes) {
-        if (!local.logDir().space().hasRoomFor(bytes)) {
-            throw local.logDir().full("Cannot copy a segment of " + local.topicPartition(), null);
+        if (!local.logDir().space().hasRoomForCopy(bytes)) {
+            throw new DiskFullException(
+                    "Log directory " + local.logDir() + " has no room for a copy of a segment", null);
         }
     }
 

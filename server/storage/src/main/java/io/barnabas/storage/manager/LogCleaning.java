@@ -3,6 +3,7 @@ package io.barnabas.storage.manager;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.RewritableLog;
+import java.util.Map;
 
 /**
  * Notifies the log cleaner of events in the log manager. The methods do not wait for a running cleaning. A cleaning
@@ -28,6 +29,11 @@ public interface LogCleaning {
 
     /** Whether the cleaner is enabled. It also applies the retention of compacted logs. */
     boolean isEnabled();
+
+    /** The partitions whose last cleaning has found no room for its copy, each with the reason. It does not access the disk. */
+    default Map<TopicPartition, String> waitingForRoom() {
+        return Map.of();
+    }
 
     /** Reports that a log was truncated, so that what is appended next counts as dirty. It is called under the log's lock. */
     void onTruncated(RewritableLog log);

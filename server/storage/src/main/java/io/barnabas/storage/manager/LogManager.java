@@ -150,6 +150,10 @@ public final class LogManager implements AutoCloseable {
         cleaning = cleaner;
     }
 
+    public LogCleaning cleaning() {
+        return cleaning;
+    }
+
     public void useTier(RemoteTier ofBroker) {
         tier = ofBroker;
     }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,18 +99,23 @@ public final class DiskSpace {
 
     /** Whether this many bytes fit if the reserve may be used. They do not count as used. */
     public boolean hasRoomFor(long bytes) {
-        return fits(bytes, true);
+        return fits(bytes, reserve -> reserve / 4);
     }
 
-    /** Whether this many bytes fit without stopping producers. They do not count as used. */
-    public boolean hasRoomAboveReserveFor(long bytes) {
-        return fits(bytes, false);
+    /**
+     * Whether this many bytes of a segment's copy fit without stopping other writers. They do not count as used. A copy stays out of the
+     * reserve, so that producers go on. On a full volume producers are refused anyway, so the copy only has to leave room for the
+     * coordinators. In both cases it stops a quarter above their limit, because they go on writing while the copy exists.
+     */
+    public boolean hasRoomForCopy(long bytes) {
+        return fits(bytes, reserve -> (full ? reserve / 4 : reserve) * 5 / 4);
     }
 
-    private boolean fits(long bytes, boolean fromReserve) {
+    /** @param keptFree computes the bytes that must stay free from the size of the reserve */
+    private boolean fits(long bytes, LongUnaryOperator keptFree) {
         try {
             long reserve = Math.min(wantedReserve, volume.totalBytes() / 10);
-            return volume.usableBytes() - (fromReserve ? reserve / 4 : reserve) >= bytes;
+            return volume.usableBytes() - keptFree.applyAsLong(reserve) >= bytes;
         } catch (IOException e) {
             LOG.debug("The volume of {} does not tell its room", directory, e);
             return true;

@@ -31,6 +31,8 @@ final class CleanerManager {
     /** The logs whose cleaning has failed. */
     private final Set<RewritableLog> uncleanable = ConcurrentHashMap.newKeySet();
 
+    private final RoomWaits roomWaits;
+
     private volatile TombstoneHolds holds = TombstoneHolds.withoutReplicas();
     private volatile double dirtiestRatio;
     private volatile long maxCompactionDelayMs;
@@ -52,11 +54,16 @@ final class CleanerManager {
         this.logs = logs;
         this.checkpoints = checkpoints;
         this.time = time;
+        this.roomWaits = new RoomWaits(time);
         this.lastRunMs = time.milliseconds();
     }
 
     TombstoneHolds holds() {
         return holds;
+    }
+
+    RoomWaits roomWaits() {
+        return roomWaits;
     }
 
     void useHolds(TombstoneHolds newHolds) {
@@ -84,7 +91,7 @@ final class CleanerManager {
     }
 
     /**
-     * The dirtiest log of those that are due, now in progress until {@link #done}.
+     * The dirtiest log of those that are due, now in progress until {@link #done}. Logs whose last copy did not fit come after all others.
      *
      * @param onVisit receives each directory before it is accessed, and that of the result last
      */
@@ -97,15 +104,16 @@ final class CleanerManager {
         uncleanable.removeIf(log -> !isServed(log));
         holds.forgetIf(log -> !isServed(log) || !log.config().compact());
         holds.updateGauges();
+        roomWaits.forgetIf(log -> !mayBeCleaned(log) || uncleanable.contains(log));
         for (RewritableLog log : logs.all()) {
             if (isFree(log)) {
                 onVisit.accept(log.logDir());
                 CleanableLog candidate = lookAt(log, now);
-                boolean better = candidate != null
-                        && isDue(candidate, now)
-                        && hasRoomFor(log)
-                        && (filthiest == null || candidate.cleanableRatio() > filthiest.cleanableRatio());
-                filthiest = better ? candidate : filthiest;
+                if (candidate == null || !isDue(candidate, now)) {
+                    roomWaits.forget(log);
+                } else if (roomWaits.mayTry(log) && (filthiest == null || comesBefore(candidate, filthiest))) {
+                    filthiest = candidate;
+                }
                 if (candidate != null) {
                     dirtiest = Math.max(dirtiest, candidate.cleanableRatio());
                     maxDelayMs = Math.max(maxDelayMs, candidate.compactionDelayMs());
@@ -115,6 +123,11 @@ final class CleanerManager {
         dirtiestRatio = dirtiest;
         maxCompactionDelayMs = maxDelayMs;
         return filthiest == null ? Optional.empty() : take(filthiest.log(), now, onVisit);
+    }
+
+    private boolean comesBefore(CleanableLog one, CleanableLog other) {
+        boolean otherWaits = roomWaits.contains(other.log());
+        return roomWaits.contains(one.log()) == otherWaits ? one.cleanableRatio() > other.cleanableRatio() : otherWaits;
     }
 
     /** Looks at the log again when it is taken, because another thread may have cleaned it meanwhile. */
@@ -132,19 +145,6 @@ final class CleanerManager {
 
     private boolean isDue(CleanableLog cleanable, long now) {
         return (holds.poll(cleanable, now) || cleanable.isDue()) && cleanable.totalBytes() > 0;
-    }
-
-    /**
-     * Whether the volume has space for a cleaned segment, which is needed until the old ones are deleted. The coordinators need the
-     * remaining space more.
-     */
-    private static boolean hasRoomFor(RewritableLog log) {
-        long bytes = Math.min(log.size(), log.config().segmentBytes());
-        boolean room = log.logDir().space().hasRoomFor(bytes);
-        if (!room) {
-            LOG.debug("The cleaning of {} waits for room for {} bytes in {}", log, bytes, log.logDir());
-        }
-        return room;
     }
 
     private @Nullable CleanableLog lookAt(RewritableLog log, long now) {

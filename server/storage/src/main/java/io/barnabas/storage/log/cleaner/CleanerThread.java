@@ -68,13 +68,17 @@ public final class CleanerThread {
         return dir != null && dir.watch().state().isStalled();
     }
 
-    /** Cleans the dirtiest log, then does the retention of all compacted ones; false if nothing was cleaned. */
+    /**
+     * Cleans the dirtiest log, then does the retention of all compacted ones.
+     *
+     * @return whether to go on at once: a log was cleaned, or it waits for room now and so makes way for the next one
+     */
     public boolean doWork() {
         CleanableLog cleanable = manager.takeFilthiest(dir -> visited = dir).orElse(null);
-        boolean cleaned = cleanable != null && clean(cleanable);
+        boolean goesOn = cleanable != null && clean(cleanable);
         manager.forEachIdle(this::deleteOldSegments);
         visited = null;
-        return cleaned;
+        return goesOn;
     }
 
     private void deleteOldSegments(RewritableLog log) {
@@ -90,24 +94,24 @@ public final class CleanerThread {
 
     private boolean clean(CleanableLog cleanable) {
         RewritableLog log = cleanable.log();
+        long usableBytes = log.logDir().space().lastRoom().usableBytes();
         try (SegmentReplacement replacement = log.replacements().begin()) {
             if (!manager.mayBeCleaned(log)) {
                 return false;
             }
             clean(cleanable, replacement);
+            manager.roomWaits().forget(log);
             return true;
         } catch (ReplacementAbortedException e) {
             LOG.info("The cleaning for partition {} is aborted: {}", log.topicPartition(), e.getMessage());
             return false;
         } catch (DiskFullException e) {
-            LOG.warn("The cleaning of {} begins again later. {}", log.topicPartition(), e.getMessage());
-            return false;
+            return waitForRoom(log, usableBytes, e);
         } catch (ApiException e) {
             LOG.debug("The cleaning of {} ends with its log directory", log, e);
             return false;
         } catch (IOException e) {
-            onDiskFailure(log, e);
-            return false;
+            return onDiskFailure(log, usableBytes, e);
         } catch (RuntimeException e) {
             manager.markUncleanable(log, e);
             return false;
@@ -146,18 +150,24 @@ public final class CleanerThread {
         sayWhatWasInvalid(result);
     }
 
-    private void onDiskFailure(RewritableLog log, IOException failure) {
+    private boolean onDiskFailure(RewritableLog log, long usableBytes, IOException failure) {
         if (!manager.mayBeCleaned(log)) {
             LOG.info("The cleaning for partition {} is aborted: its files were deleted", log.topicPartition());
-            return;
+            return false;
         }
         String where = "Failed to clean up log for " + log.topicPartition() + " in dir " + log.logDir();
         ApiException consequence = log.failed(where + " due to IOException", failure);
-        if (consequence instanceof DiskFullException) {
-            LOG.warn("{}. Retrying later", consequence.getMessage());
-        } else {
-            LOG.error("{}", consequence.getMessage());
+        if (consequence instanceof DiskFullException full) {
+            return waitForRoom(log, usableBytes, full);
         }
+        LOG.error("{}", consequence.getMessage());
+        return false;
+    }
+
+    private boolean waitForRoom(RewritableLog log, long usableBytes, DiskFullException cause) {
+        LOG.warn("The cleaning of {} begins again later. {}", log.topicPartition(), cause.getMessage());
+        manager.roomWaits().add(log, usableBytes, String.valueOf(cause.getMessage()));
+        return true;
     }
 
     private void sayWhatWasInvalid(Cleaning.Result result) {

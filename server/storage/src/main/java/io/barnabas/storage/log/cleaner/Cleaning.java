@@ -16,7 +16,6 @@ import io.barnabas.storage.log.ReplacementAbortedException;
 import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.SegmentReplacement;
 import io.barnabas.storage.log.segment.LogSegment;
-import io.barnabas.storage.space.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -158,16 +157,8 @@ final class Cleaning {
      */
     private boolean isRoomShort(long copyBytes) {
         long replaced = replacement.bytesAwaitingDeletion();
-        if (replaced == 0) {
-            return false;
-        }
-        DiskSpace space = log.logDir().space();
-        if (2 * stats.bytesWritten() < stats.bytesRead()) {
-            return !space.hasRoomFor(copyBytes);
-        }
-        long needed = replaced + 2 * copyBytes;
-        // A full volume refuses producers anyway, and the duplicates that would free it may come later in the log.
-        return space.isFull() ? !space.hasRoomFor(needed) : !space.hasRoomAboveReserveFor(needed);
+        boolean shrinks = 2 * stats.bytesWritten() < stats.bytesRead();
+        return replaced > 0 && !log.logDir().space().hasRoomForCopy(shrinks ? copyBytes : replaced + 2 * copyBytes);
     }
 
     /** Flushes the cleanable range, or aborts the cleaning. Recovery takes a gap at the end of an unflushed segment for lost records. */

@@ -16,6 +16,7 @@ import io.barnabas.storage.manager.LogManager;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
@@ -163,16 +164,16 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
     }
 
     private void work(CleanerThread thread, ScheduledExecutorService executor) {
-        boolean cleaned = false;
+        boolean goesOn = false;
         try {
-            cleaned = thread.doWork();
+            goesOn = thread.doWork();
         } catch (RuntimeException e) {
             LOG.error("Unexpected error in a log cleaner thread. The thread continues", e);
         } catch (Error e) {
             thread.onDeath();
             throw e;
         }
-        Loop.trySchedule(executor, () -> work(thread, executor), cleaned ? 0 : settings.backoffMs());
+        Loop.trySchedule(executor, () -> work(thread, executor), goesOn ? 0 : settings.backoffMs());
     }
 
     /** Waits for the throttle, or the stop. */
@@ -207,6 +208,11 @@ public final class LogCleaner implements LogCleaning, AutoCloseable {
     @Override
     public boolean isEnabled() {
         return !stopping;
+    }
+
+    @Override
+    public Map<TopicPartition, String> waitingForRoom() {
+        return manager.roomWaits().reasons();
     }
 
     @Override

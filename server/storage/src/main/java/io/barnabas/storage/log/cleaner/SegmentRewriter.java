@@ -267,7 +267,7 @@ public final class SegmentRewriter implements AutoCloseable {
          * @param change returns null to leave a batch out
          */
         LogSegment rewrite(LogSegment segment, UnaryOperator<RecordBatch> change) throws IOException {
-            if (!log.logDir().space().hasRoomFor(segment.size())) {
+            if (!log.logDir().space().hasRoomForCopy(segment.size())) {
                 throw new IOException("Log directory " + log.logDir() + " has no room for a copy of a segment");
             }
             replacement.rollIfActive(segment);

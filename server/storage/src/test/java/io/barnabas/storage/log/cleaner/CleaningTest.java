@@ -108,7 +108,8 @@ class CleaningTest {
         // Given
         keyed.configure(Map.of("file.delete.delay.ms", delayMs));
         keyed.appendSegments("a", "b", "c", "d", "e");
-        keyed.usableBytes = RESERVE + (long) freeSegments * keyed.segment(0).size();
+        keyed.usableBytes =
+                RESERVE * 5 / 4 + (long) freeSegments * keyed.segment(0).size();
         AtomicInteger pauses = new AtomicInteger();
 
         // When
@@ -128,7 +129,8 @@ class CleaningTest {
             throws IOException {
         // Given
         keyed.appendSegments(keys.split(""));
-        keyed.usableBytes = RESERVE / 4 + freeSegments * keyed.segment(0).size() - missingBytes;
+        keyed.usableBytes =
+                RESERVE / 4 * 5 / 4 + freeSegments * keyed.segment(0).size() - missingBytes;
         keyed.log.logDir().space().look();
         AtomicInteger pauses = new AtomicInteger();
 
@@ -148,7 +150,7 @@ class CleaningTest {
     void shouldEndTheWaitForRoomAtAnAbortOrAtItsLimit() throws IOException {
         // Given replaced segments that are never deleted
         keyed.appendSegments("a", "b", "c", "d");
-        keyed.usableBytes = RESERVE + keyed.segment(0).size();
+        keyed.usableBytes = RESERVE * 5 / 4 + keyed.segment(0).size();
         AtomicInteger pauses = new AtomicInteger();
         Runnable abort = () -> {
             assertEquals(1, pauses.incrementAndGet());
