@@ -10,8 +10,10 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.SchemaException;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,24 +31,33 @@ final class AdvertisedStep implements Step {
     /** The number of unreachable brokers after which no more are tried. Each further one would only cost a timeout. */
     static final int ENOUGH_FAILURES = 3;
 
+    private final List<String> reached = new ArrayList<>();
+
     @Override
     public String name() {
         return "advertised";
     }
 
+    /** If some brokers work, the later steps get their reports, which may say what is wrong with the others. */
+    @Override
+    public boolean isPrerequisite() {
+        return reached.isEmpty();
+    }
+
     @Override
     public Finding examine(Examination examination) {
-        List<String> reached = new ArrayList<>();
         List<String> failures = new ArrayList<>();
+        Set<String> advice = new LinkedHashSet<>();
         Map<Integer, ApiVersionsResponseData> versions = new TreeMap<>();
         for (MetadataResponseBroker broker : examination.metadata().brokers()) {
             Server advertised = new Server(broker.host(), broker.port());
             String name = "broker " + broker.nodeId() + " at " + advertised;
-            String failure = failureOf(examination, advertised, answer -> versions.put(broker.nodeId(), answer));
+            Finding failure = failureOf(examination, advertised, answer -> versions.put(broker.nodeId(), answer));
             if (failure == null) {
                 reached.add(name);
             } else {
-                failures.add(name + " " + failure);
+                failures.add(name + " " + failure.text());
+                advice.addAll(failure.advice());
             }
             if (failures.size() == ENOUGH_FAILURES) {
                 break;
@@ -55,11 +66,7 @@ final class AdvertisedStep implements Step {
         if (failures.isEmpty()) {
             return withFeatures("reached " + String.join(", ", reached), versions);
         }
-        return Finding.fail(
-                String.join("; ", failures),
-                "Clients are sent to the advertised address, whatever they were bootstrapped with. Set"
-                        + " advertised.listeners in that broker's server.properties to a host and port that clients"
-                        + " can reach, and restart it; or start that broker if it is down.");
+        return Finding.fail(String.join("; ", failures), advice.toArray(String[]::new));
     }
 
     /** Only Barnabas brokers report the features of Kafka 4's groups, so the answers of all brokers are needed. */
@@ -81,29 +88,56 @@ final class AdvertisedStep implements Step {
                                 + " Barnabas, or disable them as docs/mixed-clusters.md describes.");
     }
 
-    /** Returns why the broker is unusable at this address, as text that follows its name in a message. Null if it is usable. */
-    private static String failureOf(
+    /** Returns why the broker is unusable at this address, with a text that follows its name in a message. Null if it is usable. */
+    private static Finding failureOf(
             Examination examination, Server server, Consumer<ApiVersionsResponseData> versions) {
         try (DirectConnection connection = examination.connect(server, server.resolve())) {
-            MetadataRequestData noTopics = new MetadataRequestData().setAllowAutoTopicCreation(false);
-            String found = connection
-                    .sendRequest(ApiKeys.METADATA, noTopics, new MetadataResponseData())
-                    .clusterId();
             versions.accept(connection.sendRequest(
                     ApiKeys.API_VERSIONS,
                     Negotiation.request(ApiKeys.API_VERSIONS.latestVersion()),
                     new ApiVersionsResponseData()));
+            return failureOfMetadata(examination, connection);
+        } catch (UnknownHostException e) {
+            return ofAddress("cannot be reached: its host name cannot be resolved from here");
+        } catch (SSLException e) {
+            TlsProblem problem = TlsProblem.of(examination, server, e);
+            return Finding.fail(problem.text(), problem.advice());
+        } catch (IOException e) {
+            return ofAddress(TcpStep.cause(e, examination.timeoutMs()));
+        } catch (ApiException e) {
+            return Finding.fail(
+                    "refuses the login: " + e.getMessage(),
+                    "The bootstrap server accepts the same login, so compare the SASL settings of the two brokers.");
+        } catch (SchemaException e) {
+            return ofAddress("does not answer as a broker does: " + e.getMessage());
+        }
+    }
+
+    private static Finding failureOfMetadata(Examination examination, DirectConnection connection) throws IOException {
+        MetadataRequestData noTopics = new MetadataRequestData().setAllowAutoTopicCreation(false);
+        try {
+            String found = connection
+                    .sendRequest(ApiKeys.METADATA, noTopics, new MetadataResponseData())
+                    .clusterId();
             return Objects.equals(found, examination.metadata().clusterId())
                     ? null
-                    : "belongs to another cluster, " + found + ": two brokers share one address";
-        } catch (UnknownHostException e) {
-            return "cannot be reached: its host name cannot be resolved from here";
-        } catch (SSLException e) {
-            return TlsProblem.of(examination, server, e).text();
-        } catch (IOException e) {
-            return TcpStep.cause(e, examination.timeoutMs());
-        } catch (SchemaException | ApiException e) {
-            return "does not answer as a broker does: " + e.getMessage();
+                    : ofAddress("belongs to another cluster, " + found + ": two brokers share one address");
+        } catch (SocketTimeoutException e) {
+            return Finding.fail(
+                    "answers, but returned no metadata within " + examination.timeoutMs() + " ms",
+                    "Clients reach this address. " + MetadataStep.WAITS_FOR_CONTROLLER
+                            + " If the controller cannot connect to it, the step 'brokers' below says why.");
+        } catch (ApiException e) {
+            return ofAddress("does not answer as a broker does: " + e.getMessage());
         }
+    }
+
+    private static Finding ofAddress(String text) {
+        return Finding.fail(
+                text,
+                "Clients are sent to the advertised address, whatever they were bootstrapped with. If the address is"
+                        + " right, start that broker, or check the firewalls and routes to it.",
+                "If it is wrong, set advertised.listeners in that broker's server.properties to a host and port that"
+                        + " clients can reach, and restart the broker.");
     }
 }

@@ -1,15 +1,22 @@
 package io.barnabas.tools.doctor;
 
+import io.barnabas.clients.DirectConnection;
+import io.barnabas.common.Quantities;
 import io.barnabas.common.message.DescribeProblemsRequestData;
 import io.barnabas.common.message.DescribeProblemsResponseData;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.metadata.ReportedProblem;
 import io.barnabas.tools.doctor.Finding.Verdict;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Asks each broker for the problems that only it knows, such as offline replicas and stray logs, and compares their metadata. */
 final class BrokersStep implements Step {
@@ -72,12 +79,29 @@ final class BrokersStep implements Step {
             examination.doubtMetadata();
         }
         lines.addAll(lines(problems, examination, commandConfig));
-        String text = MetadataStep.counted(responses.size(), "broker") + " reported "
-                + MetadataStep.counted(problems.size(), "problem");
+        String text = Quantities.count(responses.size(), "broker") + " reported "
+                + Quantities.count(problems.size(), "problem");
         if (problems.stream().anyMatch(ReportedProblem::isOutage)) {
             return new Finding(Verdict.FAIL, text + ", and reads or writes fail", lines);
         }
         return new Finding(lines.isEmpty() ? Verdict.OK : Verdict.WARN, text, lines);
+    }
+
+    /** Describes the broken links that the bootstrap server reports. It needs no metadata. Empty if the server does not tell. */
+    static List<String> brokenLinksOfBootstrapServer(Examination examination) {
+        Server server = examination.speaking();
+        try (DirectConnection connection =
+                examination.connect(server, examination.addresses().get(server))) {
+            var response = connection.sendRequest(
+                    ApiKeys.DESCRIBE_PROBLEMS, new DescribeProblemsRequestData(), new DescribeProblemsResponseData());
+            // The server's id is unknown here, but the reports of links name both ends themselves.
+            List<ReportedProblem> links = ReportedProblem.of(new TreeMap<>(Map.of(-1, response))).stream()
+                    .filter(problem -> problem.kind().equals(ReportedProblem.BROKEN_LINKS))
+                    .toList();
+            return lines(links, examination, null);
+        } catch (IOException | SchemaException | ApiException e) {
+            return List.of();
+        }
     }
 
     /** Describes each problem with its examples, advice and commands. */

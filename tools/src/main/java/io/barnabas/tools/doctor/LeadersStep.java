@@ -52,7 +52,7 @@ final class LeadersStep implements Step {
         try (DirectConnection connection =
                 examination.connect(server, examination.addresses().get(server))) {
             examination.knows(
-                    connection.sendRequest(ApiKeys.METADATA, MetadataStep.allTopics(), new MetadataResponseData()));
+                    connection.sendRequest(ApiKeys.METADATA, MetadataViews.allTopics(), new MetadataResponseData()));
             return !before.equals(examination.metadata());
         } catch (IOException | SchemaException | ApiException e) {
             return false;

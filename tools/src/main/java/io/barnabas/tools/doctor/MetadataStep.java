@@ -1,7 +1,6 @@
 package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
-import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponsePartition;
@@ -19,6 +18,10 @@ import java.util.stream.Collectors;
 
 /** Checks the broker's metadata: the brokers, the controller, and partitions without a leader or in-sync replicas. */
 final class MetadataStep implements Step {
+    /** Explains why a broker answers other requests, but not Metadata. */
+    static final String WAITS_FOR_CONTROLLER =
+            "After its start, a broker has no metadata until the controller has connected to it.";
+
     private static final int NOBODY = -1;
     private static final int NAMES_SHOWN = 3;
 
@@ -38,10 +41,31 @@ final class MetadataStep implements Step {
 
     @Override
     public Finding examine(Examination examination) {
+        Server first = examination.speaking();
+        Finding ofFirst = ask(examination);
+        if (!ofFirst.failed()) {
+            return ofFirst;
+        }
+        // The first server may be the one that is cut off. The other brokers then know more.
+        List<Server> servers = examination.listening();
+        for (Server other : servers.subList(servers.indexOf(first) + 1, servers.size())) {
+            examination.speaksKafka(other);
+            Finding finding = ask(examination);
+            if (!finding.failed()) {
+                List<String> advice = new ArrayList<>(finding.advice());
+                advice.add(0, "This is the metadata of " + other + ", because " + first + " has returned none.");
+                return new Finding(Finding.Verdict.WARN, finding.text(), advice);
+            }
+        }
+        return ofFirst;
+    }
+
+    private Finding ask(Examination examination) {
         Server server = examination.speaking();
         InetAddress address = examination.addresses().get(server);
         try (DirectConnection connection = examination.connect(server, address)) {
-            examination.knows(connection.sendRequest(ApiKeys.METADATA, allTopics(), new MetadataResponseData()));
+            examination.knows(
+                    connection.sendRequest(ApiKeys.METADATA, MetadataViews.allTopics(), new MetadataResponseData()));
         } catch (IOException | SchemaException | ApiException e) {
             List<String> mechanisms = examination.security().login() == null
                     ? LoginStep.enabledMechanisms(examination, server)
@@ -53,10 +77,10 @@ final class MetadataStep implements Step {
                                 + (examination.security().protocol().usesTls() ? "SASL_SSL" : "SASL_PLAINTEXT")
                                 + ", sasl.mechanism and sasl.jaas.config.");
             }
-            return Finding.fail(
-                    server + " did not return the cluster's metadata: " + e.getMessage(),
-                    "The broker may be starting or stopping, or hang: look into its log (logs/server.log).",
-                    "If it has started, check that the controller can reach its advertised.listeners.");
+            return withoutMetadata(examination, server + " did not return the cluster's metadata: " + e.getMessage());
+        }
+        if (examination.metadata().brokers().isEmpty()) {
+            return withoutMetadata(examination, "the metadata of " + server + " lists no brokers");
         }
         Finding finding = judge(examination.metadata());
         List<String> advice = new ArrayList<>(finding.advice());
@@ -64,17 +88,16 @@ final class MetadataStep implements Step {
         return new Finding(finding.verdict(), finding.text(), advice);
     }
 
-    static MetadataRequestData allTopics() {
-        return new MetadataRequestData().setTopics(null).setAllowAutoTopicCreation(false);
+    private static Finding withoutMetadata(Examination examination, String text) {
+        List<String> advice = new ArrayList<>(BrokersStep.brokenLinksOfBootstrapServer(examination));
+        advice.add(WAITS_FOR_CONTROLLER + " Add the other brokers to --bootstrap-server: they report why they cannot"
+                + " connect to it, for example because of a failed handshake or login.");
+        advice.add("The broker may also be starting or stopping, hang, or lack ZooKeeper: look into its log"
+                + " (logs/server.log).");
+        return new Finding(Finding.Verdict.FAIL, text, advice);
     }
 
     static Finding judge(MetadataResponseData cluster) {
-        if (cluster.brokers().isEmpty()) {
-            return Finding.fail(
-                    "the broker's metadata lists no brokers",
-                    "It has no metadata from a controller. Check that it can reach ZooKeeper (zookeeper.connect)."
-                            + " Look for ZooKeeper in its log (logs/server.log).");
-        }
         List<String> advice = new ArrayList<>();
         if (cluster.controllerId() == NOBODY) {
             advice.add(

@@ -30,6 +30,10 @@ final class MetadataViews {
 
     private MetadataViews() {}
 
+    static MetadataRequestData allTopics() {
+        return new MetadataRequestData().setTopics(null).setAllowAutoTopicCreation(false);
+    }
+
     /** Returns a sentence for each lasting difference. */
     static Set<String> differences(Examination examination) {
         if (examination.metadata().brokers().size() == 1) {
@@ -52,7 +56,7 @@ final class MetadataViews {
                 some.add(new MetadataRequestTopic().setName(topic.name()));
             }
         }
-        return MetadataStep.allTopics().setTopics(some.size() < cluster.topics().size() ? some : null);
+        return allTopics().setTopics(some.size() < cluster.topics().size() ? some : null);
     }
 
     static Set<String> lasting(Supplier<Map<Integer, MetadataResponseData>> views, Runnable pause) {

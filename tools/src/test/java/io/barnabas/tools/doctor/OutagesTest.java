@@ -1,6 +1,7 @@
 package io.barnabas.tools.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.InternalTopics;
@@ -17,6 +18,7 @@ import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsRes
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
+import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
 import io.barnabas.common.message.DescribeTierResponseData;
 import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
 import io.barnabas.common.message.DescribeTierResponseData.UnknownTieredTopic;
@@ -28,7 +30,9 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponsePartition;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.metadata.ReportedProblem;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.tools.ScriptedBroker;
 import java.io.ByteArrayOutputStream;
@@ -38,13 +42,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The metadata says that broker 1 leads the topic t and the offsets topic, and that all their replicas are in sync. */
 class OutagesTest {
+    private static final String BROKEN_LINK = "Broker 1 cannot connect to broker 2.";
+
     private final MetadataResponsePartition own = partition();
     private final MetadataResponsePartition offsets = partition();
     private final DescribeProblemsResponseData problems = new DescribeProblemsResponseData();
@@ -53,6 +62,7 @@ class OutagesTest {
     private final MetadataResponseData cluster = new MetadataResponseData();
     private final ScriptedBroker broker = new ScriptedBroker(Map.of());
     private String servers = broker.address();
+    private int timeoutMs = 30_000;
 
     OutagesTest() throws IOException {
         cluster.setClusterId("c")
@@ -96,8 +106,9 @@ class OutagesTest {
                         .setPartitions(List.of(new ListOffsetsPartitionResponse().setErrorCode(error.code())))));
     }
 
-    private void assertDoctor(int exitCode, String text, String... options) {
-        List<String> args = new ArrayList<>(List.of("--bootstrap-server", servers, "--timeout-ms", "30000"));
+    /** Returns the doctor's output. */
+    private String assertDoctor(int exitCode, String text, String... options) {
+        List<String> args = new ArrayList<>(List.of("--bootstrap-server", servers, "--timeout-ms", "" + timeoutMs));
         args.addAll(List.of(options));
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
@@ -105,11 +116,84 @@ class OutagesTest {
         String said = bytes.toString(StandardCharsets.UTF_8);
         assertEquals(exitCode, actual, said);
         assertTrue(said.contains(text), said);
+        return said;
     }
 
     @Test
     void shouldPassIfTheLeadersAnswer() {
         assertDoctor(0, "All checks passed");
+    }
+
+    /** Lists a broker 2 at this port, to which broker 1 cannot connect. */
+    private void addBrokerBehindBrokenLink(int port) {
+        cluster.setBrokers(List.of(
+                cluster.brokers().get(0),
+                new MetadataResponseBroker().setNodeId(2).setHost("localhost").setPort(port)));
+        problems.problems()
+                .add(new DescribedProblem()
+                        .setTitle(ReportedProblem.BROKEN_LINKS)
+                        .setCount(1)
+                        .setExamples(List.of(new ProblemExample().setText(BROKEN_LINK))));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldNameTheBrokenLinkAndNotBlameTheAddressOfABrokerThatHoldsMetadataRequests() throws IOException {
+        CompletableFuture<ApiMessage> held = new CompletableFuture<>();
+        try (ScriptedBroker restarted = new ScriptedBroker(Map.of())) {
+            // Given: it holds the first request. The later ones fail at once, so that only one timeout passes
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            restarted.serve(ApiKeys.METADATA, request -> isFirst.getAndSet(false) ? held.join() : null);
+            addBrokerBehindBrokenLink(restarted.port());
+            timeoutMs = 2_000;
+
+            // When
+            String said = assertDoctor(1, BROKEN_LINK);
+
+            // Then
+            assertTrue(said.contains("answers, but returned no metadata"), said);
+            assertFalse(said.contains("advertised.listeners"), said);
+        } finally {
+            held.complete(null);
+        }
+    }
+
+    @Test
+    void shouldAdviseOnTheAddressAndStillAskTheOthersIfItLeadsToAnotherCluster() throws IOException {
+        try (ScriptedBroker foreign = new ScriptedBroker(Map.of())) {
+            addBrokerBehindBrokenLink(foreign.port());
+            foreign.serve(ApiKeys.METADATA, request -> new MetadataResponseData()
+                    .setClusterId("other")
+                    .setControllerId(1)
+                    .setBrokers(cluster.brokers())
+                    .setTopics(cluster.topics()));
+
+            String said = assertDoctor(1, "set advertised.listeners");
+
+            assertTrue(said.contains(BROKEN_LINK), said);
+        }
+    }
+
+    @Test
+    void shouldNameTheBrokenLinksOfABootstrapServerWithoutMetadata() {
+        addBrokerBehindBrokenLink(1);
+
+        broker.serve(ApiKeys.METADATA, request -> null);
+        assertDoctor(1, BROKEN_LINK);
+
+        broker.serve(ApiKeys.METADATA, request -> new MetadataResponseData());
+        assertTrue(assertDoctor(1, "lists no brokers").contains(BROKEN_LINK));
+    }
+
+    @Test
+    void shouldAskTheNextBootstrapServerIfTheFirstHasNoMetadata() throws IOException {
+        try (ScriptedBroker restarted = new ScriptedBroker(Map.of(ApiKeys.METADATA, new MetadataResponseData()))) {
+            servers = restarted.address() + "," + broker.address();
+
+            String said = assertDoctor(0, restarted.address() + " has returned none");
+
+            assertTrue(said.contains("every leader responds"), said);
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.barnabas.tools.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.MetadataResponseData;
@@ -170,6 +171,41 @@ class SecurityStepsTest {
                 examine(login("PLAIN", "plain.PlainLoginModule")),
                 "refuses the login: Invalid username or password",
                 "Check the credentials");
+    }
+
+    private static MetadataResponseData clusterOf(ScriptedBroker advertised) {
+        return new MetadataResponseData()
+                .setBrokers(List.of(
+                        new MetadataResponseBroker().setHost("localhost").setPort(advertised.port())));
+    }
+
+    @Test
+    void shouldNotBlameTheAddressOfABrokerWithABadCertificate() throws Exception {
+        try (ScriptedBroker other = new ScriptedBroker(tls("expired.p12", false), Map.of())) {
+            broker = new ScriptedBroker(tls("localhost.p12", false), Map.of(ApiKeys.METADATA, clusterOf(other)));
+
+            String said = examine("security.protocol=SSL\nssl.truststore.password=secret\nssl.truststore.location="
+                    + file("localhost.p12"));
+
+            assertContains(said, "advertised FAIL", "a certificate that expired", "Give the broker a new certificate");
+            assertFalse(said.contains("advertised.listeners"), said);
+        }
+    }
+
+    @Test
+    void shouldNotBlameTheAddressOfABrokerThatRefusesTheLogin() throws IOException {
+        try (ScriptedBroker other = new ScriptedBroker(WITH_PLAIN)) {
+            other.serve(ApiKeys.SASL_AUTHENTICATE, request -> new SaslAuthenticateResponseData()
+                    .setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code()));
+            broker = new ScriptedBroker(WITH_PLAIN);
+            broker.serve(ApiKeys.SASL_AUTHENTICATE, request -> new SaslAuthenticateResponseData());
+            broker.serve(ApiKeys.METADATA, request -> clusterOf(other));
+
+            String said = examine(login("PLAIN", "plain.PlainLoginModule"));
+
+            assertContains(said, "advertised FAIL broker 0 at " + other.address() + " refuses the login");
+            assertFalse(said.contains("advertised.listeners"), said);
+        }
     }
 
     @Test

@@ -80,11 +80,6 @@ class StepsTest {
         assertEquals("", adviceBeside(1001, 0));
     }
 
-    @Test
-    void shouldFailWhenTheBrokerKnowsNobody() {
-        assertTrue(MetadataStep.judge(new MetadataResponseData()).failed());
-    }
-
     private static MetadataResponseTopic topic(String name, MetadataResponsePartition... partitions) {
         return new MetadataResponseTopic().setName(name).setPartitions(List.of(partitions));
     }

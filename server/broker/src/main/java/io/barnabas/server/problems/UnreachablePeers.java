@@ -35,12 +35,17 @@ public final class UnreachablePeers {
         this.metrics = metrics;
     }
 
-    /** Returns the oldest failure of each broker that the metadata has, in the order of their ids. */
+    /**
+     * Returns the oldest failure of each broker, in the order of their ids.
+     *
+     * @param brokers the brokers in the metadata, to which the result is limited. If it is empty, all failures count: a broker that starts
+     *     behind broken links gets no metadata
+     */
     public static List<LinkFailure> merge(
             List<LinkFailure> ofLinks, List<LinkFailure> ofDetector, Set<Integer> brokers) {
         Map<Integer, LinkFailure> oldest = new TreeMap<>();
         Stream.concat(ofLinks.stream(), ofDetector.stream())
-                .filter(failure -> brokers.contains(failure.brokerId()))
+                .filter(failure -> brokers.isEmpty() || brokers.contains(failure.brokerId()))
                 .sorted(Comparator.comparingLong(LinkFailure::sinceMs))
                 .forEach(failure -> oldest.putIfAbsent(failure.brokerId(), failure));
         return List.copyOf(oldest.values());
@@ -65,9 +70,10 @@ public final class UnreachablePeers {
                 .setCount(all.size())
                 .setExamples(all.stream().limit(MAX_EXAMPLES).map(this::example).toList())
                 .setAdvice("This can cause the other problems. Repair it before you stop a broker. If both run, check"
-                        + " firewalls, routes and switch ports between them, and advertised.listeners. For an unknown"
-                        + " host, check DNS. For a failed handshake or login, check the certificates and credentials of"
-                        + " both. See \"Brokers cannot connect to each other\" in docs/troubleshooting.md.");
+                        + " firewalls, routes and switch ports between them. For a failed handshake or login, check the"
+                        + " certificates and credentials of both. For an unknown host or a wrong address, check DNS and"
+                        + " the address that the broker advertises. See \"Brokers cannot connect to each other\" in"
+                        + " docs/troubleshooting.md.");
     }
 
     private ProblemExample example(LinkFailure failure) {

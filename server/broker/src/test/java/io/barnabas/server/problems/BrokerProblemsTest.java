@@ -307,6 +307,13 @@ class BrokerProblemsTest {
     }
 
     @Test
+    void shouldNameBrokenLinksBeforeTheFirstMetadata() {
+        List<LinkFailure> silent = List.of(new LinkFailure(3, "host3:9092", 0, "no route"));
+
+        assertEquals(silent, UnreachablePeers.merge(List.of(), silent, Set.of()));
+    }
+
+    @Test
     void shouldNameEachBrokenLinkOnceUntilItIsRepaired() {
         // Given
         MetricName gauge =

@@ -299,7 +299,7 @@ class NewcomerMistakesIT {
         try (LocalCluster lost =
                 LocalCluster.started(elsewhere, "advertised.listeners=PLAINTEXT://" + NOWHERE + ":9092")) {
             Mistake.typed("unreachable listener", 1, "kafka-doctor.sh", PATIENT, "--bootstrap-server", lost.bootstrap())
-                    .says("broker 0 at " + NOWHERE + ":9092", "Set advertised.listeners in")
+                    .says("broker 0 at " + NOWHERE + ":9092", "set advertised.listeners in")
                     .play();
 
             try (RunningProcess producer = Installation.start(
