@@ -3,7 +3,6 @@ get the same load and the same settings; the page cache stays warm for both. Dat
 
 import shutil
 import socket
-import statistics
 import struct
 import time
 from pathlib import Path
@@ -139,8 +138,6 @@ class RecoveryBench:
         if ends != before:
             raise RuntimeError(f"{product.name} lost or made up records: {before} before, {ends} after")
         name = f"recovery of 2 GB, {what}"
-        self.bench.record(product, {f"{name}: first partition answers, s": times[0],
-                                    f"{name}: half of the partitions answer, s": statistics.median(times),
-                                    f"{name}: all partitions answer, s": times[-1],
+        self.bench.record(product, {f"{name}: all partitions answer, s": times[-1],
                                     f"{name}: CPU s until then": cpu,
                                     f"{name}: MB read until then": read / 1e6})

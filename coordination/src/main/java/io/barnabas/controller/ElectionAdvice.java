@@ -102,13 +102,13 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
             if (electable.stream().anyMatch(online::contains) || (comparesLogs && online.containsAll(candidates))) {
                 return advice(
                         "waits for the controller",
-                        "The brokers that it needs are running, but may still be recovering their logs. If this lasts,"
+                        "The brokers that it needs are running, but may not have reported their logs yet. If this lasts,"
                                 + " look into their logs/server.log, and into logs/controller.log of the controller.");
             }
             if (comparesLogs && lacking() == 0) {
                 return advice(
                         "waits a short time for " + allOf(only(candidates, id -> !online.contains(id))),
-                        "Enough of its brokers run. When they have recovered their logs, the controller waits"
+                        "Enough of its brokers run. When they have reported their logs, the controller waits"
                                 + " barnabas.election.candidate.wait.ms (30 s by default) for the others. Then it"
                                 + " elects the most complete log.");
             }

@@ -37,6 +37,14 @@ public interface ClusterCoordination extends AutoCloseable {
     int generateBrokerId(int reservedBrokerMaxId);
 
     /**
+     * Checks that no other running broker has this id, as {@link #registerBroker} does later. It writes nothing. Blocks.
+     *
+     * @param endPoints the addresses that this broker will register
+     * @throws CoordinationException if another broker has the id, or the store does not answer
+     */
+    void throwIfIdIsTaken(int brokerId, List<EndPoint> endPoints);
+
+    /**
      * Announces this broker. A left-over registration of the same broker (after a kill) is taken over when its address
      * no longer answers or is this process; while another live broker holds the id, this fails at once.
      *

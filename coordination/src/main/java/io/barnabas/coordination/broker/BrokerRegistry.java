@@ -21,7 +21,6 @@ import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -104,6 +103,17 @@ final class BrokerRegistry {
 
     void unregistered() {
         brokerEpoch = BrokerRegistration.NO_EPOCH;
+    }
+
+    /** Fails if the id is registered with an address that is not one of these, and accepts connections. */
+    CompletableFuture<Void> checkId(int brokerId, List<EndPoint> own) {
+        return StoreFutures.optional(store.get(BrokerIdZNode.path(brokerId)))
+                .thenCompose(found -> found.map(node -> failIfAnyResponds(own, decode(brokerId, node)))
+                        .orElseGet(() -> CompletableFuture.completedFuture(null)));
+    }
+
+    private static BrokerRegistration decode(int brokerId, Node node) {
+        return BrokerIdZNode.decode(brokerId, node.data(), node.stat().czxid());
     }
 
     /** Registers this process for the first time. */
@@ -204,18 +214,14 @@ final class BrokerRegistry {
         if (node.stat().ephemeralOwner() == store.sessionId()) {
             return CompletableFuture.completedFuture(node.stat().czxid());
         }
-        BrokerRegistration theirs =
-                BrokerIdZNode.decode(ours.id(), node.data(), node.stat().czxid());
+        BrokerRegistration theirs = decode(ours.id(), node);
         boolean ownOfOldSession = lastOwnEpoch == theirs.epoch();
         if (ownOfOldSession) {
             return takeOver(ours, node, theirs.epoch(), "has lost its session", attempt);
         }
         var remembered = environment.memory().lastBrokerEpoch();
         boolean ofPredecessor = remembered.isPresent() && remembered.getAsLong() == theirs.epoch();
-        return anyResponds(ours, theirs).thenCompose(answering -> {
-            if (answering.isPresent()) {
-                return CompletableFuture.failedFuture(taken(ours, theirs, answering.get()));
-            }
+        return failIfAnyResponds(ours.endPoints(), theirs).thenCompose(nothing -> {
             if (ofPredecessor) {
                 return takeOver(ours, node, theirs.epoch(), "was not shut down cleanly", attempt);
             }
@@ -242,27 +248,26 @@ final class BrokerRegistry {
                 .thenCompose(before -> attempt(ours, before, attempt + 1));
     }
 
-    private CompletableFuture<Optional<String>> anyResponds(BrokerRegistration ours, BrokerRegistration theirs) {
+    private CompletableFuture<Void> failIfAnyResponds(List<EndPoint> ours, BrokerRegistration theirs) {
         // Skip this broker's own addresses. This process would answer there, which proves nothing.
-        List<String> own = ours.endPoints().stream().map(EndPoint::address).toList();
+        List<String> own = ours.stream().map(EndPoint::address).toList();
         List<EndPoint> others = theirs.endPoints().stream()
                 .filter(endPoint -> !own.contains(endPoint.address()))
                 .toList();
         List<CompletableFuture<Finding>> findings =
                 others.stream().map(environment.probe()::probe).toList();
-        return Futures.all(findings).thenApply(nothing -> {
+        return Futures.all(findings).thenRun(() -> {
             for (int i = 0; i < findings.size(); i++) {
                 if (findings.get(i).join() == Finding.RESPONDS) {
-                    return Optional.of(others.get(i).address());
+                    throw taken(theirs, others.get(i).address());
                 }
             }
-            return Optional.empty();
         });
     }
 
     private CompletableFuture<Long> awaitExpiry(BrokerRegistration ours, BrokerRegistration theirs, int attempt) {
         if (waitedForExpiry) {
-            return CompletableFuture.failedFuture(taken(ours, theirs, addresses(theirs)));
+            return CompletableFuture.failedFuture(taken(theirs, addresses(theirs)));
         }
         waitedForExpiry = true;
         long boundMs = store.sessionTimeoutMs() + EXPIRY_SLACK_MS;
@@ -283,14 +288,14 @@ final class BrokerRegistry {
                 .handle((nothing, thrown) -> {
                     alarm.cancel(false);
                     return Futures.cause(thrown) instanceof TimeoutException
-                            ? CompletableFuture.<Long>failedFuture(taken(ours, theirs, addresses(theirs)))
+                            ? CompletableFuture.<Long>failedFuture(taken(theirs, addresses(theirs)))
                             : attempt(ours, List.of(), attempt + 1);
                 })
                 .thenCompose(next -> next);
     }
 
-    private static CoordinationException taken(BrokerRegistration ours, BrokerRegistration theirs, String address) {
-        return new CoordinationException("broker.id " + ours.id() + " is already taken by a running broker at "
+    private static CoordinationException taken(BrokerRegistration theirs, String address) {
+        return new CoordinationException("broker.id " + theirs.id() + " is already taken by a running broker at "
                 + address
                 + " (registered in ZooKeeper with epoch " + theirs.epoch()
                 + "). Give this broker a broker.id of its own, or stop the other one first.");

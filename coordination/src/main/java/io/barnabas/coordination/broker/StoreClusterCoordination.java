@@ -147,6 +147,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     }
 
     @Override
+    public void throwIfIdIsTaken(int brokerId, List<EndPoint> endPoints) {
+        await(StoreFutures.repeatIfUnanswered(() -> registry.checkId(brokerId, endPoints)));
+    }
+
+    @Override
     public CompletableFuture<Long> registerBroker(BrokerRegistration newRegistration, BrokerStart start) {
         return registry.register(newRegistration, start).handle((epoch, thrown) -> {
             if (thrown == null) {
@@ -504,7 +509,11 @@ public final class StoreClusterCoordination implements ClusterCoordination {
 
         @Override
         public void onNewSession(long sessionId) {
-            listeners.forEach(listener -> listener.onRegistrationEnded(registry.lastBrokerEpoch()));
+            long ended = registry.lastBrokerEpoch();
+            // A session can also end before the first registration, while the broker loads its logs.
+            if (ended != BrokerRegistration.NO_EPOCH) {
+                listeners.forEach(listener -> listener.onRegistrationEnded(ended));
+            }
             reregister(sessionId);
         }
     }

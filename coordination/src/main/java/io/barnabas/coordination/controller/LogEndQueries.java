@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Requests the log ends of leaderless partitions from their replicas. A replica reports its log end only when it has recovered its log and
- * knows that there is no leader, so the request is retried. All methods run on the controller's thread.
+ * Requests the log ends of leaderless partitions from their replicas. A replica reports its log end only when it has taken its role, which
+ * says that there is no leader, so the request is retried. All methods run on the controller's thread.
  */
 final class LogEndQueries {
     private static final short VERSION = 4;

@@ -10,6 +10,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
+import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.SessionListener;
@@ -146,6 +147,14 @@ abstract class RegistrationContract extends ClusterFixture {
                         + holder.brokerEpoch()
                         + "). Give this broker a broker.id of its own, or stop the other one first.",
                 thrown.getMessage());
+        ClusterCoordination loading = join(connect(), new NoRegistrationMemory());
+        assertEquals(
+                thrown.getMessage(),
+                assertThrows(CoordinationException.class, () -> loading.throwIfIdIsTaken(0, sameId.endPoints()))
+                        .getMessage());
+        loading.throwIfIdIsTaken(1, sameId.endPoints());
+        responding.clear();
+        loading.throwIfIdIsTaken(0, sameId.endPoints());
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A service that a broker runs on top of its partitions. The broker calls each method at most once, and none of them may block.
- * The order of the life cycle is {@link #beforeLogsLoad}, {@link #onLogsLoading}, {@link #onRegistered}, {@link #start}, {@link #loaded},
+ * The order of the life cycle is {@link #beforeLogsLoad}, {@link #onLogsLoaded}, {@link #onRegistered}, {@link #start}, {@link #loaded},
  * {@link #stop}.
  */
 public interface Feature {
@@ -24,8 +24,8 @@ public interface Feature {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Called after {@link #beforeLogsLoad}, when the logs have begun to load. */
-    default void onLogsLoading() {}
+    /** Called after {@link #beforeLogsLoad}, when the logs are loaded. The broker is not registered yet. */
+    default void onLogsLoaded() {}
 
     /** Creates the handlers of the feature's APIs. */
     List<RequestHandler<?>> handlers(ApiServices services);

@@ -87,7 +87,7 @@ import java.util.concurrent.TimeUnit;
  * requests, keeps replicas, runs the {@link BrokerFeatures}, and may become the controller. {@link KafkaServer}
  * runs it on the real machine. The simulation runs a whole cluster of them on one thread.
  *
- * <p>Order of use: the constructor, {@link #handlers} for the receiver of requests, {@link #register},
+ * <p>Order of use: the constructor, {@link #handlers} for the receiver of requests, {@link #register} when the logs are loaded,
  * {@link #start}.
  */
 public final class Broker {
@@ -374,7 +374,6 @@ public final class Broker {
     public void start() {
         ScheduledExecutorService logScheduler = ports.executors().logScheduler();
         // Before the first LeaderAndIsr request.
-        ports.storage().logs().setSettledListener(tp -> localBroker.onLogSettled(tp, this::requestLeaderAndIsr));
         ports.storage().logs().setFreeSpaceListener(this::requestLeaderAndIsr);
         followDisks();
         followConfigs(ports.coordination().configStore());

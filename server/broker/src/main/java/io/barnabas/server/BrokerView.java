@@ -18,12 +18,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The parts of a running broker that its {@link HttpListener} reads.
+ * The parts of a broker that its {@link HttpListener} reads, from before the load of its logs on.
  *
  * @param brokerId this broker
  * @param clusterId the cluster that it belongs to
  * @param logDirs its log directories
- * @param isReady whether it is registered in ZooKeeper, has got metadata from a controller, and serves clients
+ * @param whyNotStarted what its start is still waiting for; empty once it serves clients. The text needs no login
+ * @param isReady whether it is registered in ZooKeeper, and has got metadata from a controller
  * @param whyNotCaughtUp see {@link io.barnabas.server.replica.CatchUpProbe#whyNotCaughtUp}
  * @param zooKeeperProblem see {@link io.barnabas.coordination.ClusterCoordination#connectionProblem}
  * @param slowRequests the last ones, beginning with the newest
@@ -38,6 +39,7 @@ public record BrokerView(
         Metrics metrics,
         BrokerSecurity security,
         Collection<LogDir> logDirs,
+        Supplier<Optional<String>> whyNotStarted,
         BooleanSupplier isReady,
         Supplier<Optional<String>> whyNotCaughtUp,
         Supplier<Optional<String>> zooKeeperProblem,

@@ -50,6 +50,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -66,11 +67,20 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates and connects the components of one broker. It starts them in order and stops them in reverse order. After a
  * failed startup, {@link #shutdown} closes everything that was opened.
+ *
+ * <p>As in Apache Kafka, the broker loads its logs, then opens its ports, and then registers. Scripts and readiness probes take an open
+ * port or the line "started" as the sign that they may restart the next broker. Whatever else can refuse the start comes before the load
+ * if possible, because the load can take many minutes.
  */
 public final class KafkaServer {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.KafkaServer");
     private static final String NO_ID = "";
+    /** How long a stop waits for a step of the start that it cannot interrupt, such as a read from ZooKeeper. */
     private static final long STARTUP_PATIENCE_MS = 1_000;
+    /** The same once the load has begun. It deletes the markers of a clean shutdown, and only a complete stop writes them again. */
+    private static final long LOAD_PATIENCE_MS = 10_000;
+
+    private static final long ZOOKEEPER_CHECK_MS = 200;
 
     private static final long RECORD_STOP_MS = 2_000;
     /** The time-out of one attempt to connect to another broker. */
@@ -86,6 +96,9 @@ public final class KafkaServer {
     private final Runnable onAllLogDirsFailed;
     private final ReentrantLock lifecycle = new ReentrantLock();
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final CompletableFuture<Void> stopRequested = new CompletableFuture<>();
+    private volatile boolean hasLoadBegun;
+    private volatile boolean isServing;
     private String id = NO_ID;
     private boolean stopped;
     private volatile boolean endsWithCluster;
@@ -135,7 +148,7 @@ public final class KafkaServer {
     }
 
     /**
-     * Starts the broker. Returns when the broker serves clients.
+     * Starts the broker. Returns when the broker serves clients, or when {@link #shutdown} has cancelled the start.
      *
      * @throws StartupException if the broker cannot start for a reason that the operator can fix
      */
@@ -174,8 +187,22 @@ public final class KafkaServer {
             if (config.get(RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
                 store = BrokerStore.open(plugins, coordination, threads.scheduler(), monitoring.metrics(), time);
             }
-            TopicOverrides overrides = loadLogs(identity, brokerId, clusterId);
-            serve(brokerId, clusterId, overrides);
+            TopicOverrides overrides = prepareLogs(identity, brokerId, clusterId);
+            BrokerListeners listeners = assemble(brokerId, clusterId, overrides);
+            socketServer.throwIfNotBindable();
+            coordination.throwIfIdIsTaken(brokerId, Listeners.advertised(config, unbound -> 0));
+            monitoring.start(
+                    view(brokerId, clusterId, listeners.security(), overrides),
+                    clusterId,
+                    socketServer,
+                    threads.scheduler());
+            loadLogs(overrides);
+            awaitZooKeeper();
+            if (stopRequested.isDone()) {
+                return;
+            }
+            startLogServices();
+            serve(brokerId, listeners, overrides);
         } catch (CoordinationException e) {
             throw new StartupException(e.getMessage(), e);
         } catch (ConfigException e) {
@@ -192,7 +219,8 @@ public final class KafkaServer {
         LOG.info("{}started", id);
     }
 
-    private TopicOverrides loadLogs(BrokerIdentity identity, int brokerId, String clusterId) throws IOException {
+    /** Locks the log directories, and reads from ZooKeeper what the logs need while they load. It changes no log. */
+    private TopicOverrides prepareLogs(BrokerIdentity identity, int brokerId, String clusterId) throws IOException {
         RecordLimits.protectHeap();
         TopicOverrides overrides = new TopicOverrides(
                 coordination.configStore(), config.zooKeeper().connectionTimeoutMs());
@@ -216,11 +244,39 @@ public final class KafkaServer {
         logManager.setLogDirFailureListener(this::onLogDirFailure);
         logFeatures = BrokerFeatures.ofLogs(storageContext(brokerId));
         await(logFeatures.reversed(), Feature::beforeLogsLoad);
-        // Recovery continues while the broker registers. Each partition is available as soon as its own log is ready.
-        logManager.startLoading(overrides);
-        monitoring.onLogsLoading(logManager.loading()::remainingLogs);
+        return overrides;
+    }
+
+    /** Returns when the logs are loaded, or as soon as a stop is requested. The stop then cancels the rest of the load. */
+    private void loadLogs(TopicOverrides overrides) throws IOException {
+        // Set before the check, so that a stop either prevents the load or waits for it.
+        hasLoadBegun = true;
+        if (!stopRequested.isDone()) {
+            monitoring.onLogsLoading();
+            logManager.startLoading(overrides);
+            CompletableFuture.anyOf(logManager.loading().done(), stopRequested).join();
+        }
+    }
+
+    /**
+     * Waits for a ZooKeeper that has become unreachable during the load, or until a stop is requested. As with Apache Kafka, such an outage
+     * must not end the broker, and the registration has a time limit.
+     */
+    private void awaitZooKeeper() {
+        coordination
+                .connectionProblem()
+                .ifPresent(problem -> LOG.warn("{}cannot register yet, and waits. {}", id, problem));
+        while (coordination.connectionProblem().isPresent() && !stopRequested.isDone()) {
+            stopRequested
+                    .copy()
+                    .completeOnTimeout(null, ZOOKEEPER_CHECK_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
+    private void startLogServices() {
         rewrites.start();
-        logFeatures.all().forEach(Feature::onLogsLoading);
+        logFeatures.all().forEach(Feature::onLogsLoaded);
         if (config.get(LogCleanerConfigs.LOG_CLEANER_ENABLE)) {
             cleaner = new LogCleaner(LogSettings.cleaner(config), logManager, BackgroundThreads::cleaner, time);
             logManager.useCleaning(cleaner);
@@ -228,7 +284,6 @@ public final class KafkaServer {
             cleaner.limitTo(this::hasTrustedSettings);
             cleaner.start();
         }
-        return overrides;
     }
 
     /**
@@ -277,7 +332,8 @@ public final class KafkaServer {
         return threads.executors(task -> socketServer.execute(task));
     }
 
-    private void serve(int brokerId, String clusterId, TopicOverrides overrides) {
+    /** Creates the broker and its socket server, and reads the credentials, ACLs and quotas. It opens no port. */
+    private BrokerListeners assemble(int brokerId, String clusterId, TopicOverrides overrides) {
         BrokerListeners listeners = new BrokerListeners(
                 config, coordination, () -> broker.delegationTokens(), plugins, threads.scheduler(), time);
         BrokerSecurity security = listeners.security();
@@ -310,12 +366,16 @@ public final class KafkaServer {
         links.followAddresses(broker::endPointOf);
         socketServer = new SocketServer(
                 Listeners.socketServerConfig(brokerId, config, security), broker.handlers(), broker.heap(), time);
+        awaitAll("the client quotas", broker.loadClientQuotas());
+        ifMade(loaded.quotaCallback(), callback -> plugins.awaitStart(callback.delivered()));
+        return listeners;
+    }
+
+    private void serve(int brokerId, BrokerListeners listeners, TopicOverrides overrides) {
         socketServer.bind();
         replaceBlockedLoops();
         followDynamicSettings();
         listeners.follow(broker.dynamicConfig(), socketServer);
-        awaitAll("the client quotas", broker.loadClientQuotas());
-        ifMade(loaded.quotaCallback(), callback -> plugins.awaitStart(callback.delivered()));
         List<EndPoint> endPoints = Listeners.advertised(config, socketServer::boundPort);
         Map<String, CompletableFuture<?>> ready = broker.handlers().authorizer().start(endPoints);
         register(brokerId, endPoints);
@@ -325,7 +385,8 @@ public final class KafkaServer {
         await(broker.features().all(), Feature::loaded);
         socketServer.enableRequestProcessing(ready);
         ready.values().forEach(plugins::awaitStart);
-        monitoring.start(view(brokerId, clusterId, security, overrides), clusterId, socketServer, threads.scheduler());
+        monitoring.onStarted();
+        isServing = true;
     }
 
     private void followDynamicSettings() {
@@ -359,13 +420,8 @@ public final class KafkaServer {
     }
 
     private BrokerView view(int brokerId, String clusterId, BrokerSecurity security, TopicOverrides overrides) {
-        CatchUpProbe probe = new CatchUpProbe(
-                brokerId,
-                broker.replicaManager(),
-                broker.metadataCache(),
-                logManager.loading()::remainingLogs,
-                overrides::hasTopics,
-                time);
+        CatchUpProbe probe =
+                new CatchUpProbe(brokerId, broker.replicaManager(), broker.metadataCache(), overrides::hasTopics, time);
         return new BrokerView(
                 brokerId,
                 clusterId,
@@ -374,6 +430,7 @@ public final class KafkaServer {
                 monitoring.metrics(),
                 security,
                 logManager.logDirs(),
+                this::whyNotStarted,
                 () -> coordination.brokerEpoch() != BrokerRegistration.NO_EPOCH
                         && !broker.metadataCache().image().brokers().isEmpty(),
                 probe::whyNotCaughtUp,
@@ -382,6 +439,14 @@ public final class KafkaServer {
                 monitoring::brokerCallers,
                 coordination::storedElection,
                 time);
+    }
+
+    private Optional<String> whyNotStarted() {
+        if (isServing) {
+            return Optional.empty();
+        }
+        int logs = logManager.loading().remainingLogs();
+        return Optional.of(logs > 0 ? "Logs that are still to be recovered: " + logs + "." : "The broker is starting.");
     }
 
     /** Creates the authorizer. It loads all ACLs before a listener accepts requests. */
@@ -438,10 +503,12 @@ public final class KafkaServer {
     }
 
     /**
-     * Stops accepting requests, flushes and closes the logs, and removes the registration. May be called twice. It does not wait
-     * for a startup that is waiting for ZooKeeper or recovering logs, because no data can be lost yet.
+     * Stops accepting requests, flushes and closes the logs, and removes the registration. May be called twice. It cancels a load
+     * of the logs, and a log directory that was shut down cleanly stays so. It waits only briefly for a startup that is blocked by
+     * ZooKeeper or a disk, because no data can be lost yet.
      */
     public void shutdown() {
+        stopRequested.complete(null);
         if (!lifecycleIsFree()) {
             LOG.info("{}stopped during startup. No data has changed", id);
             return;
@@ -458,7 +525,7 @@ public final class KafkaServer {
 
     private boolean lifecycleIsFree() {
         try {
-            return lifecycle.tryLock(STARTUP_PATIENCE_MS, TimeUnit.MILLISECONDS);
+            return lifecycle.tryLock(hasLoadBegun ? LOAD_PATIENCE_MS : STARTUP_PATIENCE_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -559,8 +626,9 @@ public final class KafkaServer {
     }
 
     private void closeLogs() {
-        if (broker != null) {
-            broker.replicaManager().checkpointHighWatermarks();
+        // Before the load, the checkpoint would be written without any log.
+        if (started != null) {
+            started.replicaManager().checkpointHighWatermarks();
         }
         if (logManager != null) {
             if (coordination.lastBrokerEpoch() == BrokerRegistration.NO_EPOCH) {

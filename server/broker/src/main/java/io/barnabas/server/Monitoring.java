@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import org.slf4j.LoggerFactory;
 
 /** Exposes the broker's metrics, if the configuration enables a reader or something uses JMX. */
@@ -50,7 +49,7 @@ final class Monitoring {
 
     // Only the scheduler uses these two.
     private boolean hasReader;
-    /** The task that registers the metrics for the first reader. Null until the broker serves requests, and after it has run. */
+    /** The task that registers the metrics for the first reader. Null until {@link #start}, and after it has run. */
     private Runnable register;
 
     /** @param mayUseJmx false if there are other brokers in this process */
@@ -108,9 +107,8 @@ final class Monitoring {
         }
     }
 
-    /** Starts the built-in readers. The broker serves requests already, because they must not delay its start. */
+    /** Starts the built-in readers on the scheduler. Call it before the logs load, so that probes and operators can watch the load. */
     void start(BrokerView broker, String clusterId, SocketServer sockets, ScheduledExecutorService scheduler) {
-        server.setState(ServerMetrics.State.RUNNING);
         boolean wantsHttp = !broker.config().get(BarnabasConfigs.HTTP_LISTENER).isEmpty();
         boolean wantsJmx = mayUseJmx && JmxReporter.isWanted();
         scheduler.execute(() -> {
@@ -176,8 +174,13 @@ final class Monitoring {
     }
 
     /** Reports that the broker has begun to load its logs. */
-    void onLogsLoading(IntSupplier remainingLogs) {
-        server.onLogsLoading(remainingLogs);
+    void onLogsLoading() {
+        server.setState(ServerMetrics.State.RECOVERY);
+    }
+
+    /** Reports that the broker serves clients. */
+    void onStarted() {
+        server.setState(ServerMetrics.State.RUNNING);
     }
 
     /** Reports that the broker is handing its partitions to others. */

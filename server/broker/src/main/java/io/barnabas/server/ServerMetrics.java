@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 
 /** The metrics of the broker as a whole, under Apache Kafka's names. */
@@ -42,24 +41,11 @@ final class ServerMetrics {
 
     private final Metrics metrics;
     private volatile State state = State.STARTING;
-    private volatile IntSupplier remainingLogs = () -> 0;
 
     ServerMetrics(Metrics metrics) {
         this.metrics = metrics;
         // Agents poll it during the start.
-        gauge("BrokerState", () -> shownState().number);
-    }
-
-    /** Unlike Apache's, this broker serves clients during the recovery. State 3 would let a rolling restart go on too early. */
-    private State shownState() {
-        State now = state;
-        return now == State.RUNNING && remainingLogs.getAsInt() > 0 ? State.RECOVERY : now;
-    }
-
-    /** Enters the state RECOVERY. It lasts until the broker runs and no log remains to be loaded. */
-    void onLogsLoading(IntSupplier remaining) {
-        remainingLogs = remaining;
-        state = State.RECOVERY;
+        gauge("BrokerState", () -> state.number);
     }
 
     void setState(State newState) {

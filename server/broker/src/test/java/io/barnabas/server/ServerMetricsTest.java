@@ -8,7 +8,6 @@ import io.barnabas.common.metrics.Info;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.Readings;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ServerMetricsTest {
@@ -33,29 +32,6 @@ class ServerMetricsTest {
         // Then
         assertEquals((byte) 7, value("BrokerState"));
         assertEquals("a-cluster", value("ClusterId"));
-    }
-
-    @Test
-    void shouldShowRecoveryUntilTheBrokerRunsAndNoLogRemains() {
-        AtomicInteger remaining = new AtomicInteger();
-        server.onLogsLoading(remaining::get);
-        assertEquals((byte) 2, value("BrokerState"), "not registered yet");
-
-        remaining.set(1);
-        server.setState(ServerMetrics.State.RUNNING);
-        assertEquals((byte) 2, value("BrokerState"));
-
-        remaining.set(0);
-        assertEquals((byte) 3, value("BrokerState"));
-    }
-
-    @Test
-    void shouldShowAShutdownDuringTheRecovery() {
-        server.onLogsLoading(() -> 1);
-
-        server.setState(ServerMetrics.State.PENDING_CONTROLLED_SHUTDOWN);
-
-        assertEquals((byte) 6, value("BrokerState"));
     }
 
     @Test

@@ -91,8 +91,10 @@ public final class ConsoleListener implements HttpListener {
         Access access = new Access(listener, authorizer(broker), logins, auditor);
         BrokerClient brokers = closeLater(broker.broker().newClient("console", BrokerClient.DEFAULT_TIMEOUT_MS));
         PartitionOffsets offsets = new PartitionOffsets(brokers, broker.broker().metadataCache()::image);
-        addMonitoring(broker, offsets, access);
         addConsole(broker, brokers, offsets, closeLater(new PageThreads(access)));
+        sites.replaceAll((path, page) -> afterStart(broker, page));
+        changes.replaceAll((path, page) -> afterStart(broker, page));
+        addMonitoring(broker, offsets, access);
         Site site = new BrokerSite(new HostNames(ownNames(broker, config)), sites, changes).under(prefix);
         HttpServer server =
                 closeLater(new HttpServer(site, protocol.usesTls() ? access::newEngine : null, HttpLimits.FEW_USERS));
@@ -120,6 +122,13 @@ public final class ConsoleListener implements HttpListener {
         }
     }
 
+    /** Returns a site that answers 503 with the reason until the broker has started, which includes the load of its logs. */
+    private static Site afterStart(BrokerView broker, Site site) {
+        return (request, reply) -> broker.whyNotStarted()
+                .get()
+                .ifPresentOrElse(reason -> reply.accept(Response.text(503, reason)), () -> site.handle(request, reply));
+    }
+
     private void addMonitoring(BrokerView broker, PartitionOffsets offsets, Access access) {
         GroupLag groups = closeLater(new GroupLag(
                 new CoordinatedGroups(
@@ -132,20 +141,26 @@ public final class ConsoleListener implements HttpListener {
         Response ok = Response.text(200, "OK");
         Response notReady = Response.text(503, "The broker is not registered in ZooKeeper, or has no metadata yet.");
         sites.put("/health", (request, reply) -> reply.accept(ok));
-        sites.put("/ready", (request, reply) -> reply.accept(broker.isReady().getAsBoolean() ? ok : notReady));
+        sites.put(
+                "/ready",
+                afterStart(
+                        broker,
+                        (request, reply) -> reply.accept(broker.isReady().getAsBoolean() ? ok : notReady)));
         Supplier<Response> caughtUp = () -> broker.whyNotCaughtUp()
                 .get()
                 .map(reason -> Response.text(503, reason))
                 .orElse(ok);
         sites.put(
                 "/caught-up",
-                (request, reply) -> reply.accept(broker.isReady().getAsBoolean() ? caughtUp.get() : notReady));
-        sites.put(
-                "/metrics",
-                (request, reply) -> access.checkDescribe(
-                        request,
-                        user -> metrics.response(request.isTrue("partitions")).thenAccept(reply),
-                        reply));
+                afterStart(
+                        broker,
+                        (request, reply) -> reply.accept(broker.isReady().getAsBoolean() ? caughtUp.get() : notReady)));
+        Site scrape = (request, reply) -> access.checkDescribe(
+                request, user -> metrics.response(request.isTrue("partitions")).thenAccept(reply), reply);
+        // The built-in authorizer has its ACLs already. A third-party one starts only when the ports are open,
+        // and might allow anything before it has read its rules.
+        boolean isThirdParty = authorizer(broker).pool() != null;
+        sites.put("/metrics", isThirdParty ? afterStart(broker, scrape) : scrape);
     }
 
     private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {

@@ -5,15 +5,23 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.apache.zookeeper.CreateMode.EPHEMERAL;
 import static org.apache.zookeeper.CreateMode.PERSISTENT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Uuid;
 import io.barnabas.coordination.znode.ErasureZNode;
 import io.barnabas.coordination.zookeeper.EmbeddedZooKeeper;
 import io.barnabas.server.KafkaServer;
+import io.barnabas.server.StartupException;
 import io.barnabas.server.config.KafkaConfig;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -28,6 +36,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The order of a real broker's start. It is tested here because this module has both the broker and ZooKeeper's server. */
@@ -46,17 +56,7 @@ class BrokerStartTest {
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.startInMemory(data.resolve("zookeeper"))) {
             ZooKeeper client = new ZooKeeper(server.connectString(), 20_000, event -> {});
             Path logs = data.resolve("kafka");
-            KafkaServer broker = KafkaServer.embedded(
-                    KafkaConfig.of(Map.of(
-                            "broker.id",
-                            "0",
-                            "listeners",
-                            "PLAINTEXT://localhost:0",
-                            "log.dirs",
-                            logs.toString(),
-                            "zookeeper.connect",
-                            server.connectString())),
-                    () -> {});
+            KafkaServer broker = broker(server, logs, 0);
             try {
                 // Given a broker that has read the erasures and found its logs, but cannot register yet
                 for (String folder : List.of("/brokers", "/brokers/ids", "/barnabas", "/barnabas/erasure")) {
@@ -84,5 +84,94 @@ class BrokerStartTest {
                 client.close();
             }
         }
+    }
+
+    /** A file of one log is a named pipe, so its load waits for the test. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldStayClosedDuringTheLoadAndCleanAfterAStopInIt(@TempDir Path data) throws Exception {
+        try (EmbeddedZooKeeper server = EmbeddedZooKeeper.startInMemory(data.resolve("zookeeper"))) {
+            // Given
+            Path logs = data.resolve("kafka");
+            int port = startAndStop(server, logs);
+            Path marker = logs.resolve(".kafka_cleanshutdown");
+            String cleanStop = Files.readString(marker);
+            Path pipe = Files.createDirectory(logs.resolve("slow-0")).resolve("partition.metadata");
+            assertEquals(
+                    0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
+            ZooKeeper client = new ZooKeeper(server.connectString(), 20_000, event -> {});
+            KafkaServer broker = broker(server, logs, port);
+            Thread start = new Thread(broker::startup);
+            Thread stop = new Thread(broker::shutdown);
+
+            // When
+            start.start();
+            try (OutputStream toLoad = Files.newOutputStream(pipe)) {
+                // Then
+                assertThrows(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+                assertNull(client.exists(REGISTRATION, false));
+                assertFalse(Files.exists(marker));
+
+                // When
+                stop.start();
+                start.join();
+                toLoad.write(("version: 0\ntopic_id: " + new Uuid(1, 2)).getBytes(UTF_8));
+            } finally {
+                client.close();
+            }
+            stop.join();
+
+            // Then the marker has the epoch of the first run, because the second one has not registered
+            assertEquals(cleanStop, Files.readString(marker));
+        }
+    }
+
+    @Test
+    void shouldRefuseAPortInUseBeforeItTouchesTheLogs(@TempDir Path data) throws Exception {
+        try (EmbeddedZooKeeper server = EmbeddedZooKeeper.startInMemory(data.resolve("zookeeper"));
+                ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            // Given
+            Path logs = data.resolve("kafka");
+            startAndStop(server, logs);
+            String highWatermarks = "0\n1\norders 0 7\n";
+            Path checkpoint = Files.writeString(logs.resolve("replication-offset-checkpoint"), highWatermarks);
+            KafkaServer broker = broker(server, logs, other.getLocalPort());
+
+            // When
+            String failure =
+                    assertThrows(StartupException.class, broker::startup).getMessage();
+            boolean hasMarker = Files.exists(logs.resolve(".kafka_cleanshutdown"));
+            broker.shutdown();
+
+            // Then
+            assertTrue(failure.startsWith("Socket server failed to bind to"), failure);
+            assertTrue(hasMarker);
+            assertEquals(highWatermarks, Files.readString(checkpoint));
+        }
+    }
+
+    /** Leaves a log directory that was shut down cleanly, and returns the port that the broker had. */
+    private static int startAndStop(EmbeddedZooKeeper server, Path logs) {
+        KafkaServer broker = broker(server, logs, 0);
+        try {
+            broker.startup();
+            return broker.boundPort("PLAINTEXT");
+        } finally {
+            broker.shutdown();
+        }
+    }
+
+    private static KafkaServer broker(EmbeddedZooKeeper server, Path logs, int port) {
+        return KafkaServer.embedded(
+                KafkaConfig.of(Map.of(
+                        "broker.id",
+                        "0",
+                        "listeners",
+                        "PLAINTEXT://localhost:" + port,
+                        "log.dirs",
+                        logs.toString(),
+                        "zookeeper.connect",
+                        server.connectString())),
+                () -> {});
     }
 }

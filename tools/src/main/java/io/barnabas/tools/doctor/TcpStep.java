@@ -53,7 +53,8 @@ final class TcpStep implements Step {
         if (failure instanceof ConnectException && !(failure instanceof SocketTimeoutException)) {
             return "Is the broker running (ps axww | grep ' kafka\\.Kafka ')?"
                     + " On which port (netstat -tlnp | grep java; on macOS: lsof -nP -iTCP -sTCP:LISTEN)?"
-                    + " The port is set by 'listeners' in server.properties, and is 9092 by default.";
+                    + " The port is set by 'listeners' in server.properties, and is 9092 by default."
+                    + " A starting broker opens it only when it has loaded its logs: see logs/server.log.";
         }
         return "Is the host of " + server + " up, and does a firewall let this port through?";
     }

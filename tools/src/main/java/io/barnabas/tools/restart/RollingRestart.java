@@ -263,7 +263,8 @@ final class RollingRestart {
     private String lag(int id) throws InterruptedException {
         RestartReport report = describe(List.of(id));
         if (!report.isRegistered(id) || report.epoch(id) == lease.roll().epoch()) {
-            return "broker " + id + " has not registered again. If it stays down, read its log and start it.";
+            return "broker " + id
+                    + " has not registered again. It may be loading its logs. If it stays down, read its log and start it.";
         }
         StopCheck check = report.check(id).orElseThrow();
         if (check.problem() != null) {

@@ -32,7 +32,7 @@ public final class EncryptionFeature implements Feature {
     }
 
     @Override
-    public void onLogsLoading() {
+    public void onLogsLoaded() {
         encryption.start();
     }
 

@@ -104,7 +104,7 @@ public final class EncryptionReconciler {
         return ring.hasMasterKey() ? keyCheck.join(cluster) : CompletableFuture.completedFuture(null);
     }
 
-    /** Starts the periodic check. Call it once, when the logs are being loaded. */
+    /** Starts the periodic check. Call it once, when the logs are loaded. */
     public void start() {
         // Without a master key, only the marks of the log directories may need work.
         long intervalMs = ring.hasMasterKey() ? CHECK_MS : TimeUnit.NANOSECONDS.toMillis(RETRY_NS);

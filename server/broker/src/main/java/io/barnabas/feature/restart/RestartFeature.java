@@ -39,8 +39,6 @@ public final class RestartFeature implements Feature {
             return Optional.of("is shutting down");
         } else if (dirs.stream().anyMatch(dir -> dir.watch().state().isStalled())) {
             return Optional.of("has a disk that does not respond");
-        } else if (logs.loading().remainingLogs() > 0) {
-            return Optional.of("is recovering its logs");
         } else if (dirs.stream().anyMatch(dir -> dir.space().isFull())) {
             return Optional.of("has a full disk");
         }

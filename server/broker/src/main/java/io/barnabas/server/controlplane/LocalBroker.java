@@ -1,14 +1,11 @@
 package io.barnabas.server.controlplane;
 
 import io.barnabas.common.Failures;
-import io.barnabas.common.TopicPartition;
-import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
 import io.barnabas.common.message.StopReplicaRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.protocol.ApiMessage;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.EncodedUpdateMetadata;
 import io.barnabas.server.replica.EpochEndOffsets;
 import io.barnabas.server.replica.ReplicaManager;
@@ -71,19 +68,6 @@ public final class LocalBroker {
             LOG.debug("An order of the controller comes too late: this broker is shutting down");
             onFailure.accept(e);
         }
-    }
-
-    /**
-     * Applies the role that waited for this log to load.
-     *
-     * @param onFailed called if that fails, on the executing thread
-     */
-    public void onLogSettled(TopicPartition tp, Runnable onFailed) {
-        Loop.tryExecute(stateChanges, () -> {
-            if (replicaManager.onLogSettled(tp) != Errors.NONE) {
-                onFailed.run();
-            }
-        });
     }
 
     private void carryOut(

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The broker's listeners. {@link #bind} opens the ports before the broker is registered, so that their numbers are
- * known and a port in use is found early. {@link #enableRequestProcessing} starts to accept connections. {@link
+ * known. {@link #enableRequestProcessing} starts to accept connections. {@link
  * #stopProcessingRequests} finishes the requests in flight. {@link #close} closes everything. One thread calls these
  * methods. Listeners can change in between.
  */
@@ -107,6 +107,11 @@ public final class SocketServer implements AutoCloseable {
                 loginThreads,
                 sweepers);
         this.listeners = new BoundListeners(logPrefix, this::bootstrap);
+    }
+
+    /** See {@link BoundListeners#throwIfNotBindable}. */
+    public void throwIfNotBindable() {
+        BoundListeners.throwIfNotBindable(config.listeners());
     }
 
     /**

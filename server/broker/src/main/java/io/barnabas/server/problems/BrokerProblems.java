@@ -134,7 +134,7 @@ public final class BrokerProblems {
                                         hangingDirectories(),
                                         fullDirectories(),
                                         waitingCleanings()),
-                                List.of(remainingLogs(), gaps(), failedLoads(), withheldLogs(), failedKeyCheck()),
+                                List.of(gaps(), failedLoads(), withheldLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(stalledLeaders()),
                                 List.of(stuckFollowers(), HeldTombstones.describe(holds.get(), metadata.image())),
@@ -229,23 +229,6 @@ public final class BrokerProblems {
             });
         }
         return problem;
-    }
-
-    private DescribedProblem remainingLogs() {
-        DescribedProblem problem = problem(
-                "Logs in recovery",
-                "The broker serves each partition as soon as its log is loaded. Wait for that, and do not stop another"
-                        + " broker yet. A restart does not make it faster. See \"Log recovery and readiness\" in"
-                        + " docs/maintenance.md.");
-        int all = 0;
-        for (LogDir dir : logs.logDirs()) {
-            int remaining = logs.loading().remainingLogs(dir);
-            if (remaining > 0) {
-                add(problem, "", dir.path() + " has " + remaining + (remaining == 1 ? " log" : " logs") + " left.");
-                all += remaining;
-            }
-        }
-        return problem.setCount(all);
     }
 
     private DescribedProblem gaps() {

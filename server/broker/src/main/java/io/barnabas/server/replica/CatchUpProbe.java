@@ -14,12 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The readiness probe for rolling restarts: whether this broker has caught up since its start. It has when its logs are loaded, and its own
+ * The readiness probe for rolling restarts: whether this broker has caught up since its start. It has when its own
  * replicas are served and in the ISR. It reads only memory. Thread-safe.
  *
  * <p>A success is final. Otherwise one slow leader could make all other brokers unready at once, and take them away from their clients.
@@ -49,7 +48,6 @@ public final class CatchUpProbe {
     private final int brokerId;
     private final ReplicaManager replicas;
     private final MetadataCache metadata;
-    private final IntSupplier remainingLogs;
     private final BooleanSupplier hasStoredTopics;
     private final Time time;
     /** When the probe first found metadata without topics; null before. */
@@ -65,21 +63,12 @@ public final class CatchUpProbe {
     @GuardedBy("this")
     private boolean hasCaughtUp;
 
-    /**
-     * @param remainingLogs the number of logs that are still to be loaded
-     * @param hasStoredTopics whether ZooKeeper has any topic
-     */
+    /** @param hasStoredTopics whether ZooKeeper has any topic */
     public CatchUpProbe(
-            int brokerId,
-            ReplicaManager replicas,
-            MetadataCache metadata,
-            IntSupplier remainingLogs,
-            BooleanSupplier hasStoredTopics,
-            Time time) {
+            int brokerId, ReplicaManager replicas, MetadataCache metadata, BooleanSupplier hasStoredTopics, Time time) {
         this.brokerId = brokerId;
         this.replicas = replicas;
         this.metadata = metadata;
-        this.remainingLogs = remainingLogs;
         this.hasStoredTopics = hasStoredTopics;
         this.time = time;
         this.nextScanNs = time.nanoseconds();
@@ -89,10 +78,6 @@ public final class CatchUpProbe {
     public synchronized Optional<String> whyNotCaughtUp() {
         if (hasCaughtUp) {
             return Optional.empty();
-        }
-        int logs = remainingLogs.getAsInt();
-        if (logs > 0) {
-            return Optional.of("Logs that are still to be recovered: " + logs + ".");
         }
         MetadataImage image = metadata.image();
         if (!image.brokers().containsKey(brokerId) || awaitsTopics(image)) {

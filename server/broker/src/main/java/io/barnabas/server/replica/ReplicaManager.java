@@ -309,15 +309,6 @@ public final class ReplicaManager {
         return leaderAndIsrApplier.apply(request, version);
     }
 
-    /**
-     * Applies the role that waited for a log, which has finished loading or failed to. Blocks.
-     *
-     * @return NONE, or an error to report to the controller, which assumes that the role was applied
-     */
-    public synchronized Errors onLogSettled(TopicPartition tp) {
-        return leaderAndIsrApplier.onLogSettled(tp);
-    }
-
     /** Sets the access to other replicas for a replica whose log lacks segments. Call before the first role. */
     public void setOtherReplicas(OtherReplicas others) {
         damaged.setOthers(others);
@@ -364,12 +355,12 @@ public final class ReplicaManager {
         return stopper.apply(request);
     }
 
-    /** Whether a partition is hosted, or has a role that waits for its log. Blocks. */
+    /** Whether a partition is hosted, or has a role that waits for its disk. Blocks. */
     public synchronized boolean hasRole(TopicPartition tp) {
         return partitions.get(tp) != null || waitingRoles.contains(tp);
     }
 
-    /** Whether the partition's log is served, or will be when it is loaded. */
+    /** Whether the partition's log is served, or will be when its disk responds. */
     synchronized boolean usesLog(TopicPartition tp) {
         HostedPartition hosted = partitions.get(tp);
         return hosted == null ? waitingRoles.contains(tp) : !(hosted.partition().state() instanceof Offline);

@@ -87,7 +87,7 @@ public final class StrayLogs {
         this.stateChanges = stateChanges;
     }
 
-    /** Starts the periodic check. Call once, when the broker is registered. It repeats because logs load late and sessions end. */
+    /** Starts the periodic check. Call once, when the broker is registered. It repeats because postponed logs load late and sessions end. */
     public void start(ScheduledExecutorService scheduler) {
         scheduler.scheduleWithFixedDelay(
                 Failures.guarded(this::check), INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);

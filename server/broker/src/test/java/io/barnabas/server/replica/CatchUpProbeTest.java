@@ -25,10 +25,9 @@ class CatchUpProbeTest {
             "Replicas that are offline or on a stalled disk (kafka-doctor.sh says why): 1.";
 
     private final ReplicaFixture broker = new ReplicaFixture();
-    private int remainingLogs;
     private boolean hasStoredTopics = true;
-    private final CatchUpProbe probe = new CatchUpProbe(
-            0, broker.manager, broker.metadataCache, () -> remainingLogs, () -> hasStoredTopics, new Time() {
+    private final CatchUpProbe probe =
+            new CatchUpProbe(0, broker.manager, broker.metadataCache, () -> hasStoredTopics, new Time() {
                 @Override
                 public long milliseconds() {
                     return broker.nowMs;
@@ -41,11 +40,7 @@ class CatchUpProbeTest {
             });
 
     @Test
-    void shouldWaitForTheLogsTheMetadataTheRolesAndTheIsr() {
-        remainingLogs = 3;
-        assertProbe("Logs that are still to be recovered: 3.");
-
-        remainingLogs = 0;
+    void shouldWaitForTheMetadataTheRolesAndTheIsr() {
         assertProbe(NO_METADATA);
 
         update(state(1, BOTH, List.of(1)));

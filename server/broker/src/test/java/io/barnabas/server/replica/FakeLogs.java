@@ -28,15 +28,13 @@ import java.util.function.Predicate;
 public final class FakeLogs implements PartitionLogs {
     final Map<TopicPartition, InMemoryLog> logs = new HashMap<>();
     public final Set<TopicPartition> broken = new HashSet<>();
-    public final Set<TopicPartition> loading = new HashSet<>();
-    public final List<TopicPartition> wanted = new ArrayList<>();
     public final List<TopicPartition> deleted = new ArrayList<>();
     final Set<String> prepared = new HashSet<>();
     final Map<TopicPartition, Uuid> topicIds = new HashMap<>();
     final List<TopicPartition> setAside = new ArrayList<>();
     final Map<TopicPartition, DiskState> diskStates = new ConcurrentHashMap<>();
     int checkpoints;
-    boolean rolesRequested;
+    public boolean rolesRequested;
     LastBatch lastBatch;
 
     /** The number of deleted logs at each flush. */
@@ -69,16 +67,6 @@ public final class FakeLogs implements PartitionLogs {
         PartitionLog log = given != null ? given : logs.computeIfAbsent(topicPartition, tp -> new InMemoryLog());
         afterLookUp.run();
         return log;
-    }
-
-    @Override
-    public boolean isLoading(TopicPartition topicPartition) {
-        return loading.contains(topicPartition);
-    }
-
-    @Override
-    public void prioritize(TopicPartition topicPartition) {
-        wanted.add(topicPartition);
     }
 
     @Override
@@ -148,9 +136,6 @@ public final class FakeLogs implements PartitionLogs {
     public void checkpointHighWatermarks() {
         checkpoints++;
     }
-
-    @Override
-    public void setSettledListener(Consumer<TopicPartition> listener) {}
 
     @Override
     public void setFreeSpaceListener(Runnable listener) {}

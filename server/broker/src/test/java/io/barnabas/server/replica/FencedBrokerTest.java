@@ -9,6 +9,7 @@ import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.Partition;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.FetchIsolation;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,16 +128,15 @@ class FencedBrokerTest {
     }
 
     @Test
-    void shouldNotTakeARoleOfTheOldRegistrationWhenItsLogIsLoaded() {
+    void shouldNotTakeARoleOfTheOldRegistrationWhenItsDiskResponds() {
         // Given
-        TopicPartition loading = new TopicPartition("orders", 2);
-        broker.logs.loading.add(loading);
+        TopicPartition stalled = new TopicPartition("orders", 2);
+        broker.setDiskState(stalled, DiskState.STALLED);
         sendState(sameRole(2), 50);
         fence();
 
         // When
-        broker.logs.loading.clear();
-        broker.manager.onLogSettled(loading);
+        broker.setDiskState(stalled, DiskState.RESPONSIVE);
 
         // Then
         assertEquals(

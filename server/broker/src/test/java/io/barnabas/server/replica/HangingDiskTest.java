@@ -47,8 +47,7 @@ class HangingDiskTest {
 
     private void setState(DiskState state) {
         broker.logs.rolesRequested = false;
-        broker.logs.diskStates.put(SICK, state);
-        broker.manager.onDiskState(state, Runnable::run);
+        broker.setDiskState(SICK, state);
     }
 
     private List<Errors> sendRoles(int leader, int epoch, List<Integer> isr, int... partitions) {

@@ -10,6 +10,7 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartit
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.DiskState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -74,16 +75,15 @@ class MovedReplicasTest {
     }
 
     @Test
-    void shouldForgetARoleThatWaitsForItsLog() {
+    void shouldForgetARoleThatWaitsForItsDisk() {
         // Given
-        TopicPartition loading = new TopicPartition("orders", 0);
-        broker.logs.loading.add(loading);
+        TopicPartition stalled = new TopicPartition("orders", 0);
+        broker.setDiskState(stalled, DiskState.STALLED);
         lead(3, 0);
 
         // When
         update(ReplicaFixture.TOPIC_ID, state(0, 1, 4, 1, 2));
-        broker.logs.loading.clear();
-        broker.manager.onLogSettled(loading);
+        broker.setDiskState(stalled, DiskState.RESPONSIVE);
 
         // Then
         assertThrows(ApiException.class, () -> broker.manager.partition("orders", 0));

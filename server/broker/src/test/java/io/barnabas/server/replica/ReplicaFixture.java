@@ -24,6 +24,7 @@ import io.barnabas.server.replica.reads.FetchPartition;
 import io.barnabas.server.replica.reads.FetchSubscription;
 import io.barnabas.server.replica.reads.PartitionRead;
 import io.barnabas.server.replica.waiting.RequestTimer;
+import io.barnabas.storage.log.DiskState;
 import io.barnabas.storage.log.FetchIsolation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -247,5 +248,11 @@ public final class ReplicaFixture {
             reads = found;
             completed++;
         }
+    }
+
+    /** Changes the state of one partition's disk, and reports that to the replica manager. */
+    public void setDiskState(TopicPartition tp, DiskState state) {
+        logs.diskStates.put(tp, state);
+        manager.onDiskState(state, Runnable::run);
     }
 }

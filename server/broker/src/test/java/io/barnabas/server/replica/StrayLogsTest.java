@@ -17,6 +17,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.server.replica.logs.PartitionLogs.LastBatch;
+import io.barnabas.storage.log.DiskState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,7 +175,7 @@ class StrayLogsTest {
 
     @Test
     void shouldKeepTheLogOfARoleThatWaits() {
-        broker.logs.loading.add(ORDERS);
+        broker.setDiskState(ORDERS, DiskState.STALLED);
         broker.lead(List.of(0), 0);
 
         strays.check();

@@ -7,7 +7,7 @@ import io.barnabas.server.link.PrivateApis;
 import java.util.Collection;
 import java.util.SortedMap;
 
-/** Requests the problems that only the brokers know, such as hanging disks and logs in recovery. Thread-safe. */
+/** Requests the problems that only the brokers know, such as hanging disks and offline replicas. Thread-safe. */
 public final class ProblemsClient {
     private final BrokerClient brokers;
 

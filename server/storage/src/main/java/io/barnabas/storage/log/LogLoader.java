@@ -172,18 +172,9 @@ public final class LogLoader {
         }
     }
 
-    /** Bytes that {@link #finish} is going to read of the segments. */
-    public long unflushedBytes() {
-        return recovery.unflushedBytes();
-    }
-
     /** Whether {@link #finish} has found a loss that a kill of the process does not explain. */
     public boolean hasLostRecords() {
         return recovery.hasLostRecords();
-    }
-
-    public long sizeInBytes() {
-        return segments.sizeInBytes();
     }
 
     /** Sets the listener that {@link #finish} notifies of the number of segments that it still has to recover. */

@@ -18,7 +18,7 @@ public interface LoadHook {
         public void prepare(UnifiedLog log, BooleanSupplier cancelled) {}
     };
 
-    /** Whether the partition's log needs work. Such a log is loaded after those that have less to read. */
+    /** Whether the partition's log needs work. */
     boolean hasWork(TopicPartition partition);
 
     /** Whether a log of this topic that was no replica for some time may have records that the replicas have erased. */

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The port for rewriting: the copies of a partition's records besides its open log, which an erasure or a change of encryption must reach
- * too. These are future logs, logs that are not loaded yet, and the directories of deleted and stray logs.
+ * too. These are future logs, postponed logs, and the directories of deleted and stray logs.
  */
 public final class LogCopies {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
@@ -43,9 +43,9 @@ public final class LogCopies {
         this.strays = strays;
     }
 
-    /** Whether a log of the partition is being loaded or copied to another directory, or waits for its load. */
+    /** Whether a log of the partition is being copied to another directory, or is postponed. */
     public boolean hasOtherLog(TopicPartition tp) {
-        return futureLogs.has(tp) || !loading.hasFoundLogs() || loading.isLoading(tp) || loading.isPostponed(tp);
+        return futureLogs.has(tp) || loading.isPostponed(tp);
     }
 
     /** Whether a move that began before the topic was encrypted has written readable records. */

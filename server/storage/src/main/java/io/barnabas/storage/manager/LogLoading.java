@@ -2,7 +2,6 @@ package io.barnabas.storage.manager;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
@@ -19,18 +18,17 @@ import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
@@ -40,8 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads the logs of all directories during the broker's start, with {@code num.recovery.threads.per.data.dir} threads
- * for each. The first pass checks every log and loads those with little to read. The second pass loads the others in
- * {@link LoadJob#ORDER}.
+ * for each. The broker opens its ports and registers only when that is {@link #done}.
  *
  * <p>While a log is loading, nothing else uses it. It is not flushed, cleaned, checkpointed or served, and its old
  * checkpoints stay. A log that lacks its key or disk space, or whose {@link LoadHook} fails, is <em>postponed</em>: it
@@ -50,16 +47,10 @@ import org.slf4j.LoggerFactory;
 public final class LogLoading {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.LogManager");
 
-    /** The most bytes of a log that the first pass reads, which takes some milliseconds. */
-    private static final long LONG_BYTES = 2 * 1024 * 1024;
-
     /** Receives the results on the loading threads. It must not block. */
     interface Listener {
         /** Receives a log that is loaded. */
         void onLoaded(UnifiedLog log);
-
-        /** Reports that the partition's log is not being loaded any more. */
-        void onSettled(TopicPartition tp);
 
         /** Reports a log that cannot be loaded, although its disk has not failed. */
         void onFailed(TopicPartition tp);
@@ -70,46 +61,12 @@ public final class LogLoading {
 
     private record Postponed(LoadJob job, String reason, String masterKey) {}
 
-    /** The jobs that wait in one directory. */
-    private static final class Waiting {
-        @GuardedBy("this")
-        private final Queue<LoadJob> unseen = new ArrayDeque<>();
-
-        @GuardedBy("this")
-        private final Queue<LoadJob> longOnes = new PriorityQueue<>(LoadJob.ORDER);
-
-        private final AtomicInteger settled = new AtomicInteger();
-
-        synchronized void addAll(List<LoadJob> found) {
-            unseen.addAll(found);
-        }
-
-        synchronized @Nullable LoadJob next() {
-            return unseen.isEmpty() ? longOnes.poll() : unseen.poll();
-        }
-
-        synchronized void later(LoadJob job) {
-            longOnes.add(job);
-        }
-
-        synchronized void prioritize(LoadJob job) {
-            boolean waits = longOnes.remove(job);
-            job.prioritize();
-            if (waits) {
-                longOnes.add(job);
-            }
-        }
-
-        synchronized void clear() {
-            unseen.clear();
-            longOnes.clear();
-        }
-    }
+    /** The jobs that wait in one directory, and the number of logs that are loaded there. */
+    private record Waiting(Queue<LoadJob> jobs, AtomicInteger loaded) {}
 
     private final Listener listener;
     private final Runnable requestRoles;
     private final Time time;
-    private final Map<LogDirLoader, Waiting> waiting = new ConcurrentHashMap<>();
     private final Map<TopicPartition, LoadJob> jobs = new ConcurrentHashMap<>();
     /** Logs that are offline until a later attempt succeeds. */
     private final Map<TopicPartition, Postponed> postponed = new ConcurrentHashMap<>();
@@ -117,15 +74,15 @@ public final class LogLoading {
     private final Set<LogDir> incomplete = ConcurrentHashMap.newKeySet();
     private final AtomicInteger loaded = new AtomicInteger();
     private final Map<ExecutorService, LogDir> threads = new LinkedHashMap<>();
-    private final CountDownLatch done = new CountDownLatch(1);
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
     private final AtomicInteger running = new AtomicInteger();
     private final List<MetricName> gauges = new ArrayList<>();
     private volatile Metrics metrics = new Metrics();
     private volatile List<LogDirLoader> directories = List.of();
     private volatile LoadHook hook = LoadHook.NONE;
-    private volatile boolean hasFoundLogs;
     private volatile boolean stopped;
     private volatile boolean cleanShutdownAllowed = true;
+    private volatile boolean isStartReported = true;
     private volatile boolean hasDamagedLogs;
     private long startMs;
 
@@ -154,35 +111,24 @@ public final class LogLoading {
         metrics = registry;
     }
 
-    /** Queues the logs that were found in these directories. Call once, before {@link #start}. */
-    void queue(List<LogDirLoader> found, LoadJob.LoaderFactory loaders) {
+    /** Starts to load the logs that were found in these directories. Call once. */
+    void start(
+            List<LogDirLoader> found,
+            LoadJob.LoaderFactory loaders,
+            LogEnvironment.Pools pools,
+            int threadsPerDirectory) {
         directories = found;
-        for (LogDirLoader directory : directories) {
-            Waiting here = new Waiting();
-            waiting.put(directory, here);
-            List<LoadJob> internal = new ArrayList<>();
-            List<LoadJob> others = new ArrayList<>();
-            for (TopicPartition tp : directory.partitions()) {
-                LoadJob job = new LoadJob(tp, directory, loaders, hook);
-                jobs.put(tp, job);
-                (job.isInternal() ? internal : others).add(job);
-            }
-            here.addAll(internal);
-            here.addAll(others);
-        }
-        hasFoundLogs = true;
-    }
-
-    /** Whether the logs have been found. Before that, any partition may have one. */
-    boolean hasFoundLogs() {
-        return hasFoundLogs;
-    }
-
-    void start(LogEnvironment.Pools pools, int threadsPerDirectory) {
         startMs = time.milliseconds();
         List<Runnable> starts = new ArrayList<>();
         for (LogDirLoader directory : directories) {
-            addGauge(gaugeName("remainingLogsToRecover", directory), () -> remainingLogs(directory.dir()));
+            Waiting here = new Waiting(new ConcurrentLinkedQueue<>(), new AtomicInteger());
+            for (TopicPartition tp : directory.partitions()) {
+                LoadJob job = new LoadJob(tp, directory, loaders, hook);
+                jobs.put(tp, job);
+                here.jobs().add(job);
+            }
+            addGauge(gaugeName("remainingLogsToRecover", directory), () -> unloaded(directory.dir())
+                    .size());
             int wanted = Math.min(threadsPerDirectory, directory.partitions().size());
             for (int i = 0; i < wanted; i++) {
                 ExecutorService thread = pools.create("log-recovery-" + directory.dir() + "-" + i, 1);
@@ -191,7 +137,7 @@ public final class LogLoading {
                 addGauge(
                         gaugeName("remainingSegmentsToRecover", directory).with("threadNum", Integer.toString(i)),
                         segments::get);
-                starts.add(() -> thread.execute(() -> work(directory, segments::set)));
+                starts.add(() -> thread.execute(() -> work(directory, here, segments::set)));
             }
         }
         running.set(threads.size());
@@ -213,45 +159,18 @@ public final class LogLoading {
 
     /** The number of logs that wait for their loading or are being loaded. Postponed and damaged logs do not count. */
     public int remainingLogs() {
-        return done.getCount() == 0 ? 0 : jobs.size();
+        return jobs.size();
     }
 
-    /** The number of {@link #remainingLogs() remaining logs} in one directory. */
-    public int remainingLogs(LogDir dir) {
-        return done.getCount() == 0 ? 0 : unloaded(dir).size();
-    }
-
-    /** Whether the partition's log is there but not loaded yet. */
-    boolean isLoading(TopicPartition tp) {
-        return jobs.containsKey(tp);
-    }
-
-    /** The directory of a log that is not loaded yet; null if there is none. */
+    /** Gives up a postponed log. Returns its directory when no thread uses it; null if the log is not postponed. */
     @Nullable
-    LogDir dirOf(TopicPartition tp) {
-        LoadJob job = jobs.get(tp);
-        return job == null ? null : job.directory().dir();
-    }
-
-    /** Gives a requested log priority over the others that wait. */
-    public void prioritize(TopicPartition tp) {
-        LoadJob job = jobs.get(tp);
-        if (job != null) {
-            requireNonNull(waiting.get(job.directory())).prioritize(job);
-        }
-    }
-
-    /** Cancels the loading of a log. Returns its directory when no thread uses it; null if the log is loaded. */
-    @Nullable
-    LogDir cancel(TopicPartition tp) {
-        LoadJob job = jobs.get(tp);
+    LogDir cancelPostponed(TopicPartition tp) {
         Postponed later = postponed.get(tp);
-        job = later == null ? job : later.job();
-        if (job == null || !job.cancel()) {
+        if (later == null || !later.job().cancel()) {
             return null;
         }
-        settle(job);
-        return job.directory().dir();
+        settle(later.job());
+        return later.job().directory().dir();
     }
 
     /** The partitions in a directory whose logs are still to be loaded. */
@@ -265,6 +184,9 @@ public final class LogLoading {
     /** Whether the directory needs no recovery any more, so that a flush is enough for a clean shutdown. */
     boolean isSettled(LogDirLoader directory) {
         if (!cleanShutdownAllowed || incomplete.contains(directory.dir()) || directory.hasUnreportedLoss()) {
+            return false;
+        }
+        if (!isStartReported && directory.mayHaveLost()) {
             return false;
         }
         boolean complete = unloaded(directory.dir()).isEmpty()
@@ -289,19 +211,22 @@ public final class LogLoading {
 
     /**
      * Keeps the directories that may have lost records from counting as {@link #isSettled settled}, and so from being marked as cleanly
-     * shut down. Call it if the controller has not been notified of this start.
+     * shut down. Call it if the controller has not been notified of this start. It also covers a loss that a load finds after this call.
      */
     public void keepUnclean() {
-        directories.stream().filter(LogDirLoader::mayHaveLost).forEach(unclean -> incomplete.add(unclean.dir()));
+        isStartReported = false;
     }
 
     List<LogDirLoader> directories() {
         return directories;
     }
 
-    /** Returns when all is loaded that can be, or {@link #stop} was called. */
-    public void await() throws InterruptedException {
-        done.await();
+    /**
+     * Completes on a loading thread when every log is loaded, postponed, damaged or in a failed directory, or when {@link #stop} has
+     * cancelled the rest. It never fails.
+     */
+    public CompletableFuture<Void> done() {
+        return done;
     }
 
     /** Cancels the remaining logs of a directory, and returns when no thread works on them. No other directory starts a further log. */
@@ -319,15 +244,14 @@ public final class LogLoading {
                 .forEach(LoadJob::cancel);
     }
 
-    private void work(LogDirLoader directory, IntConsumer progress) {
-        Waiting here = requireNonNull(waiting.get(directory));
+    private void work(LogDirLoader directory, Waiting here, IntConsumer progress) {
         try {
             LoadJob job;
-            while (!stopped && (job = here.next()) != null) {
+            while (!stopped && (job = here.jobs().poll()) != null) {
                 load(job, here, progress);
             }
         } catch (IOException e) {
-            here.clear();
+            here.jobs().clear();
             List<TopicPartition> lost = unloaded(directory.dir());
             lost.forEach(jobs::remove);
             listener.onFailed(directory.dir(), lost, e);
@@ -342,16 +266,11 @@ public final class LogLoading {
         TopicPartition tp = job.topicPartition();
         long start = time.milliseconds();
         try {
-            UnifiedLog log = job.step(LONG_BYTES, progress, loaded -> {
+            UnifiedLog log = job.load(progress, loaded -> {
                 listener.onLoaded(loaded);
                 settle(job);
             });
-            if (log == null) {
-                here.later(job);
-                return;
-            }
-            listener.onSettled(tp);
-            report(job, log, time.milliseconds() - start, here.settled.incrementAndGet());
+            report(job, log, time.milliseconds() - start, here.loaded().incrementAndGet());
         } catch (LoadCancelledException e) {
             LOG.debug("{}", e.getMessage());
         } catch (LoadPostponedException e) {
@@ -389,7 +308,6 @@ public final class LogLoading {
             // Its creation was interrupted. It is created again when it is needed.
             PlatformFiles.deleteIfExists(directory);
             settle(job);
-            listener.onSettled(job.topicPartition());
         } else if (NoSpace.lacksDescriptors(failure)) {
             throw failure;
         } else {
@@ -449,7 +367,7 @@ public final class LogLoading {
                 continue;
             }
             try {
-                later.job().step(Long.MAX_VALUE, remainingSegments -> {}, log -> {
+                later.job().load(remainingSegments -> {}, log -> {
                     listener.onLoaded(log);
                     settle(later.job());
                 });
@@ -475,7 +393,7 @@ public final class LogLoading {
 
     /** Whether every log that was found is open or deleted. */
     boolean isComplete() {
-        return hasFoundLogs && jobs.isEmpty() && postponed.isEmpty() && !hasDamagedLogs;
+        return done.isDone() && jobs.isEmpty() && postponed.isEmpty() && !hasDamagedLogs;
     }
 
     private void settle(LoadJob job) {
@@ -516,6 +434,6 @@ public final class LogLoading {
                 .toList();
         LOG.info(unclean.isEmpty() ? took : took + " (unclean log dirs = " + unclean + ")");
         gauges.forEach(metrics::remove);
-        done.countDown();
+        done.complete(null);
     }
 }

@@ -74,7 +74,6 @@ public final class LogManager implements AutoCloseable {
     private final LogKeys keys;
     private final Timer flushes = new Timer();
     private volatile Consumer<LogDir> logDirFailureListener = dir -> {};
-    private volatile Consumer<TopicPartition> settledListener = tp -> {};
     private volatile Runnable freeSpaceListener = () -> {};
 
     @GuardedBy("this")
@@ -197,8 +196,7 @@ public final class LogManager implements AutoCloseable {
 
     /**
      * Finds all logs, starts to load them, with recovery after an unclean shutdown, and starts the background work.
-     * Each log is available as soon as it is loaded ({@link #setSettledListener}). Until then {@link #isLoading} is
-     * true.
+     * No log may be created or deleted before the loading is {@link LogLoading#done done}.
      *
      * @param overrides the configuration overrides of a topic, by its name; asked once per log
      * @throws IOException the directories cannot be read
@@ -211,15 +209,14 @@ public final class LogManager implements AutoCloseable {
                 "Loading logs from log dirs ArraySeq({})",
                 dirs.all().stream().map(LogDir::toString).collect(Collectors.joining(", ")));
         List<LogDirLoader> found = dirs.findLogs(environment, deleter::unique);
-        loading.queue(found, this::loader);
         for (LogDirLoader each : found) {
             each.deletedDirectories().forEach(path -> deleter.scheduleDirectory(each.dir(), path, configs.of(path)));
         }
-        loading.start(environment.pools(), settings.recoveryThreadsPerDataDir());
+        loading.start(found, this::loader, environment.pools(), settings.recoveryThreadsPerDataDir());
         tasks.start(this);
     }
 
-    /** Returns the state of each log directory at the start. Call it after {@link #startLoading}. */
+    /** Returns the state of each log directory at the start. Call it when the logs are loaded. */
     public List<LogDirAtStart> atStart() {
         return dirs.all().stream().map(loading::atStart).toList();
     }
@@ -242,32 +239,15 @@ public final class LogManager implements AutoCloseable {
         }
 
         @Override
-        public void onSettled(TopicPartition tp) {
-            settledListener.accept(tp);
-        }
-
-        @Override
         public void onFailed(TopicPartition tp) {
             offline.add(tp);
-            settledListener.accept(tp);
         }
 
         @Override
         public void onFailed(LogDir dir, List<TopicPartition> unloaded, IOException failure) {
             offline.addAll(unloaded);
             dir.failed("Error while loading logs", failure);
-            unloaded.forEach(settledListener);
         }
-    }
-
-    /** Whether the partition's log is there, but not loaded yet: it can neither be served nor created. Takes no lock. */
-    public boolean isLoading(TopicPartition tp) {
-        return loading.isLoading(tp);
-    }
-
-    /** Sets the listener for logs that are loaded or failed to load. It is called on the loading threads. */
-    public void setSettledListener(Consumer<TopicPartition> listener) {
-        settledListener = listener;
     }
 
     private LogLoader loader(LoadJob job) {
@@ -333,9 +313,7 @@ public final class LogManager implements AutoCloseable {
     private UnifiedLog getOrCreate(TopicPartition tp, Optional<Uuid> topicId, boolean isNew) {
         UnifiedLog log = logs.get(tp);
         if (log == null) {
-            if (isLoading(tp)) {
-                throw new ApiException(Errors.KAFKA_STORAGE_ERROR, "The log of " + tp + " is not recovered yet");
-            }
+            assert loading.remainingLogs() == 0 : "A log that is not loaded yet would be created again";
             if (offline.contains(tp) || (!isNew && dirs.isAnyOffline())) {
                 // An empty log in another directory would replace the partition's log, and its records would be lost.
                 throw new ApiException(
@@ -363,9 +341,9 @@ public final class LogManager implements AutoCloseable {
             // One operation can fail a directory while others still wait for it.
             return dirs.all().stream().filter(LogDir::isOffline);
         }
-        Stream<LogDir> coming = Stream.of(creator.dirOf(tp), loading.dirOf(tp));
+        Stream<LogDir> coming = Stream.ofNullable(creator.dirOf(tp));
         Stream<UnifiedLog> open = Stream.of(futureLogs.get(tp), logs.get(tp)).filter(Objects::nonNull);
-        return Stream.concat(coming.filter(Objects::nonNull), open.map(UnifiedLog::logDir));
+        return Stream.concat(coming, open.map(UnifiedLog::logDir));
     }
 
     /** Sets the listener for free disk space or file descriptors after logs could not be created. It must not block. */
@@ -386,8 +364,8 @@ public final class LogManager implements AutoCloseable {
     }
 
     /**
-     * Takes a log out of service. Its directory is renamed at once and deleted {@code file.delete.delay.ms} later. One
-     * that is being loaded is not loaded any further.
+     * Takes a log out of service. Its directory is renamed at once and deleted {@code file.delete.delay.ms} later. A
+     * postponed log is not tried again.
      *
      * @return the log that was there, if it was loaded
      */
@@ -397,7 +375,7 @@ public final class LogManager implements AutoCloseable {
 
     private Optional<UnifiedLog> delete(TopicPartition tp) {
         futureLogs.abandon(tp);
-        LogDir unloaded = loading.cancel(tp);
+        LogDir unloaded = loading.cancelPostponed(tp);
         if (unloaded != null) {
             offline.remove(tp);
             deleter.scheduleUnloaded(tp, unloaded, configs.of(tp.topic()));

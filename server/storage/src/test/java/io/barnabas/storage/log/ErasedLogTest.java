@@ -43,7 +43,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -455,29 +454,6 @@ class ErasedLogTest {
         // Then
         assertEquals(List.of("arrival", "small", "large", "large again"), events);
         assertEquals(41, removed);
-    }
-
-    @Test
-    void shouldEraseTheSmallestLogFirstAtTheStart() throws IOException {
-        logs.append(40, "alice");
-        small();
-        logs.close();
-        List<String> order = new CopyOnWriteArrayList<>();
-        logs.hook = new LoadHook() {
-            @Override
-            public boolean hasWork(TopicPartition partition) {
-                return true;
-            }
-
-            @Override
-            public void prepare(UnifiedLog log, BooleanSupplier cancelled) {
-                order.add(log.topicPartition().topic());
-            }
-        };
-
-        logs.start();
-
-        assertEquals(List.of("small", "orders"), order);
     }
 
     @Test

@@ -89,10 +89,7 @@ class LogLoaderTest {
         loader.setProgressListener(remaining::add);
 
         // When, then
-        loader.begin();
-        assertEquals(4 * bytes, loader.sizeInBytes());
-        assertEquals(3 * bytes, loader.unflushedBytes());
-        log = loader.finish();
+        log = loader.load();
         assertEquals(List.of(3, 2, 1), remaining);
         assertEquals(3 * bytes, log.flusher().unflushedBytes());
     }

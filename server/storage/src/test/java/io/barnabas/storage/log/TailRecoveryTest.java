@@ -103,12 +103,10 @@ class TailRecoveryTest {
         destroyFlushedPart();
 
         // When
-        LogLoader loader = loader();
-        loader.begin();
-        assertEquals(log.length - flushedBytes, loader.unflushedBytes());
-        UnifiedLog again = loader.finish();
+        UnifiedLog again = loader().load();
 
         // Then
+        assertEquals(log.length - flushedBytes, again.flusher().unflushedBytes());
         assertEquals(80L, again.logEndOffset());
         assertEquals(79, again.activeProducers().get(0).lastSeq());
         assertEquals(LongStream.range(FLUSHED, 80).boxed().toList(), LogFixture.offsets(again, FLUSHED));

@@ -12,7 +12,6 @@ import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.LogFixture;
@@ -20,15 +19,12 @@ import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests access to logs while some are still being loaded. */
+/** Tests the time in which some logs are still being loaded. */
 @Timeout(60)
 class LogLoadingTest {
     private static final TopicPartition READY = new TopicPartition("a-ready", 0);
@@ -50,12 +46,13 @@ class LogLoadingTest {
     private LogFixture fixture;
     private LogManager manager;
     private final Metrics metrics = new Metrics();
+    private final CountDownLatch reachedSlow = new CountDownLatch(1);
     private final CountDownLatch release = new CountDownLatch(1);
-    private final BlockingQueue<TopicPartition> settled = new LinkedBlockingQueue<>();
 
     /** The log of the slow topic waits for its configuration. */
     private final Function<String, Map<String, String>> configs = topic -> {
         if (topic.equals(SLOW.topic())) {
+            reachedSlow.countDown();
             awaitRelease();
         }
         return Map.of();
@@ -88,7 +85,6 @@ class LogLoadingTest {
         killed.checkpointHighWatermarks();
         kill(killed);
         manager = manager();
-        manager.setSettledListener(settled::add);
     }
 
     @AfterEach
@@ -113,7 +109,7 @@ class LogLoadingTest {
 
     private void load() throws IOException, InterruptedException {
         manager.startLoading(configs);
-        assertEquals(READY, settled.poll(30, TimeUnit.SECONDS));
+        assertTrue(reachedSlow.await(30, TimeUnit.SECONDS));
     }
 
     private String checkpoint(String name) throws IOException {
@@ -121,21 +117,16 @@ class LogLoadingTest {
     }
 
     @Test
-    void shouldOfferEachLogAsSoonAsItIsLoaded() throws Exception {
+    void shouldBeDoneOnlyWhenAllLogsAreLoaded() throws Exception {
         // When
         load();
 
         // Then
         assertEquals(20L, manager.getLog(READY).orElseThrow().logEndOffset());
-        assertEquals(0L, manager.getOrCreateLog(NEW, Optional.empty(), true).logEndOffset());
-        assertTrue(manager.isLoading(SLOW));
         assertEquals(Optional.empty(), manager.getLog(SLOW));
-        ApiException refusal =
-                assertThrows(ApiException.class, () -> manager.getOrCreateLog(SLOW, Optional.empty(), true));
-        assertEquals(Errors.KAFKA_STORAGE_ERROR, refusal.error());
+        assertFalse(manager.loading().done().isDone());
         release.countDown();
-        assertEquals(SLOW, settled.poll(30, TimeUnit.SECONDS));
-        assertFalse(manager.isLoading(SLOW));
+        manager.loading().done().join();
         assertEquals(20L, manager.getLog(SLOW).orElseThrow().logEndOffset());
         assertEquals(5L, manager.getLog(SLOW).orElseThrow().logStartOffset());
     }
@@ -153,7 +144,7 @@ class LogLoadingTest {
         assertEquals(1, ((Gauge) metrics.get(gauge("remainingLogsToRecover"))).value());
         assertEquals(0, ((Gauge) metrics.get(segmentsGauge())).value());
         release.countDown();
-        manager.loading().await();
+        manager.loading().done().join();
         assertEquals(0, manager.loading().remainingLogs());
         assertNull(metrics.get(gauge("remainingLogsToRecover")));
         assertNull(metrics.get(segmentsGauge()));
@@ -238,35 +229,12 @@ class LogLoadingTest {
         // Then
         assertFalse(stop.isAlive());
         boolean all = Files.exists(root.resolve(".kafka_cleanshutdown"));
-        assertEquals(settled.contains(SLOW), all, "clean only if the slow one was just in time");
+        assertEquals(manager.loading().remainingLogs() == 0, all, "clean only if the slow one was just in time");
         assertEquals("0\n2\na-ready 0 21\nslow 0 20\n", checkpoint("recovery-point-offset-checkpoint"));
         manager = manager();
         LogManagers.start(manager, topic -> Map.of());
         assertEquals(21L, manager.getLog(READY).orElseThrow().logEndOffset());
         assertEquals(20L, manager.getLog(SLOW).orElseThrow().logEndOffset());
-    }
-
-    @Test
-    void shouldDeleteALogThatIsBeingLoaded() throws Exception {
-        // Given
-        load();
-        CountDownLatch deleted = new CountDownLatch(1);
-
-        // When
-        Thread deletion = new Thread(() -> {
-            manager.asyncDelete(SLOW);
-            deleted.countDown();
-        });
-        deletion.start();
-        release.countDown();
-        assertTrue(deleted.await(30, TimeUnit.SECONDS));
-
-        // Then
-        assertFalse(manager.isLoading(SLOW));
-        assertFalse(Files.exists(root.resolve("slow-0")));
-        assertEquals(0L, manager.getOrCreateLog(SLOW, Optional.empty(), true).logEndOffset());
-        manager.checkpointLogStartOffsets();
-        assertEquals("0\n1\na-ready 0 5\n", checkpoint("log-start-offset-checkpoint"));
     }
 
     @Test
@@ -278,15 +246,9 @@ class LogLoadingTest {
             }
             return Map.of();
         });
-        List<TopicPartition> told = new ArrayList<>();
-        told.add(settled.poll(30, TimeUnit.SECONDS));
-        told.add(settled.poll(30, TimeUnit.SECONDS));
+        manager.loading().done().join();
 
         // Then
-        assertEquals(
-                List.of(READY, SLOW),
-                told.stream().sorted((a, b) -> a.topic().compareTo(b.topic())).toList());
-        assertFalse(manager.isLoading(SLOW));
         assertEquals(0, manager.loading().remainingLogs());
         assertThrows(ApiException.class, () -> manager.getOrCreateLog(SLOW, Optional.empty(), true));
         assertFalse(manager.getLog(READY).orElseThrow().logDir().isOffline());
@@ -308,7 +270,7 @@ class LogLoadingTest {
         // When
         LogManager again = manager();
         release.countDown();
-        settled.poll(30, TimeUnit.SECONDS);
+        manager.loading().done().join();
         LogManagers.start(again, topic -> Map.of());
 
         // Then

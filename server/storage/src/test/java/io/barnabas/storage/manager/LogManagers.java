@@ -30,12 +30,7 @@ public final class LogManagers {
     /** Starts to load the logs, and returns when all are loaded. */
     public static void start(LogManager manager, Function<String, Map<String, String>> overrides) throws IOException {
         manager.startLoading(overrides);
-        try {
-            manager.loading().await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("Interrupted while logs were loaded", e);
-        }
+        manager.loading().done().join();
         if (manager.areAllOffline()) {
             throw new IOException("Error while loading the logs of " + manager.logDirs() + ": all have failed");
         }

@@ -106,6 +106,8 @@ final class MetricsCluster implements AutoCloseable {
         addMetricsOfUse();
         NetworkMetrics network = ((SocketServer) get(broker, "socketServer")).metrics();
         call(network, "ofListener", "ADDED");
+        // As for a reader that comes when the ports are open. The HTTP listener may have come before that.
+        call(network, "registerConnections", metrics);
         await("Make MetricsCluster run this code, which registers metrics", () -> {
             // The broker does this only every few seconds.
             network.update();

@@ -327,9 +327,8 @@ public final class SimBroker {
         broker = new Broker(id, coordination.clusterId(), BrokerConfigs.of(config), ports());
         CompletableFuture<Void> quotas = broker.loadClientQuotas();
         session.begin();
-        listen();
         if (masterKey == null) {
-            quotas.thenRun(this::register);
+            registerWhenLoaded(quotas);
         } else {
             loadLogs(quotas);
         }
@@ -371,10 +370,22 @@ public final class SimBroker {
                 startAgainLater("could not open its log directories: " + e.getMessage());
                 return;
             }
-            rewrites.start();
-            logFeatures.all().forEach(Feature::onLogsLoading);
-            quotas.thenRun(this::register);
+            registerWhenLoaded(quotas);
         }));
+    }
+
+    /** In the order of {@code KafkaServer}: the port stays closed until the logs are loaded, and the registration comes last. */
+    private void registerWhenLoaded(CompletableFuture<Void> quotas) {
+        SimExecutor main = thread("main");
+        CompletableFuture.allOf(quotas, storage.manager().loading().done())
+                .thenRun(() -> main.execute(() -> {
+                    if (masterKey != null) {
+                        rewrites.start();
+                        logFeatures.all().forEach(Feature::onLogsLoaded);
+                    }
+                    listen();
+                    register();
+                }));
     }
 
     private void startAgainLater(String reason) {
@@ -535,12 +546,15 @@ public final class SimBroker {
     public void stop() {
         process.end();
         storage.manager().checkpointHighWatermarks();
+        if (coordination.lastBrokerEpoch() == BrokerRegistration.NO_EPOCH) {
+            storage.manager().loading().keepUnclean();
+        }
         storage.manager().shutdown(coordination.lastBrokerEpoch());
     }
 
     /**
      * Whether the stop has left no marker in a directory that the start took for that of a killed broker. So the next start reports the
-     * records that this one found missing only after its registration.
+     * records that this one found missing.
      */
     public boolean hasLeftLossToReport() {
         List<LogDirAtStart> atStart = storage.manager().atStart();

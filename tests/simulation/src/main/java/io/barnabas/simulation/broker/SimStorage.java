@@ -90,7 +90,7 @@ final class SimStorage {
         return scheduler;
     }
 
-    /** Starts the recovery. It runs while the broker registers. */
+    /** Starts to load the logs. */
     void start() throws IOException {
         manager.startLoading(overrides);
         // The cleaner has no thread: see cleanOnce().

@@ -5,8 +5,12 @@ import io.barnabas.common.concurrent.Futures;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +66,21 @@ public final class BoundListeners {
                     "{} Created data-plane acceptor and processors for endpoint : ListenerName({})",
                     logPrefix,
                     endpoint.listenerName());
+        }
+    }
+
+    /**
+     * Checks that the ports could be opened now. It binds each for a moment, but does not listen, so no connection is accepted.
+     *
+     * @throws SocketServerBindException if one cannot be bound
+     */
+    public static void throwIfNotBindable(List<ListenerEndpoint> endpoints) {
+        for (ListenerEndpoint endpoint : endpoints) {
+            try (SocketChannel socket = SocketChannel.open()) {
+                socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address(endpoint, endpoint.port()));
+            } catch (IOException | UnsupportedAddressTypeException e) {
+                throw new SocketServerBindException(endpoint, e);
+            }
         }
     }
 
@@ -149,7 +168,7 @@ public final class BoundListeners {
         listeners.forEach(BoundListener::close);
     }
 
-    private Channel open(ListenerEndpoint endpoint, int port) {
+    private static InetSocketAddress address(ListenerEndpoint endpoint, int port) {
         InetSocketAddress address = endpoint.host() == null || endpoint.host().isEmpty()
                 ? new InetSocketAddress(port)
                 : new InetSocketAddress(endpoint.host(), port);
@@ -157,6 +176,11 @@ public final class BoundListeners {
             throw new SocketServerBindException(
                     endpoint, new UnknownHostException(endpoint.host() + " is not a known host"));
         }
+        return address;
+    }
+
+    private Channel open(ListenerEndpoint endpoint, int port) {
+        InetSocketAddress address = address(endpoint, port);
         ChannelFuture bound = bootstraps.apply(endpoint).bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new SocketServerBindException(endpoint, bound.cause());

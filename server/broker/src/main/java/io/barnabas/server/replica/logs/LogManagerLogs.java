@@ -54,9 +54,7 @@ public class LogManagerLogs implements PartitionLogs {
     @Override
     public void prepare(Set<TopicPartition> partitions) {
         Set<String> topics = partitions.stream()
-                .filter(tp ->
-                        (!logManager.isLoading(tp) && logManager.getLog(tp).isEmpty())
-                                || overrides.addIfAbsent(tp.topic()))
+                .filter(tp -> logManager.getLog(tp).isEmpty() || overrides.addIfAbsent(tp.topic()))
                 .map(TopicPartition::topic)
                 .collect(Collectors.toSet());
         if (!topics.isEmpty()) {
@@ -80,21 +78,6 @@ public class LogManagerLogs implements PartitionLogs {
         }
         Optional<Uuid> id = topicId.equals(Uuid.ZERO_UUID) ? Optional.empty() : Optional.of(topicId);
         return logManager.getOrCreateLog(topicPartition, id, isNew);
-    }
-
-    @Override
-    public boolean isLoading(TopicPartition topicPartition) {
-        return logManager.isLoading(topicPartition);
-    }
-
-    @Override
-    public void prioritize(TopicPartition topicPartition) {
-        logManager.loading().prioritize(topicPartition);
-    }
-
-    @Override
-    public void setSettledListener(Consumer<TopicPartition> listener) {
-        logManager.setSettledListener(listener);
     }
 
     @Override

@@ -71,18 +71,6 @@ public interface PartitionLogs {
      */
     PartitionLog getOrCreate(TopicPartition topicPartition, Uuid topicId, boolean isNew);
 
-    /** Whether the partition has a log that is not recovered yet: then {@link #getOrCreate} has to wait for it. */
-    boolean isLoading(TopicPartition topicPartition);
-
-    /** Prioritizes the recovery of this partition's log. */
-    void prioritize(TopicPartition topicPartition);
-
-    /**
-     * Sets the listener for logs that have finished loading. It is called on any thread. Call once, before the first
-     * role.
-     */
-    void setSettledListener(Consumer<TopicPartition> listener);
-
     /** Sets the listener for the moment when logs that were refused can be created. It is called on any thread. Call once. */
     void setFreeSpaceListener(Runnable listener);
 

@@ -3,7 +3,7 @@ package io.barnabas.server.replica.roles;
 import io.barnabas.server.replica.hosted.PartitionRegistry;
 import io.barnabas.server.replica.logs.PartitionLogs;
 
-/** The parts that keep roles and stops for later, because a log is loading or its disk is stalled. */
+/** The parts that keep roles and stops for later, because a disk is stalled. */
 public record DelayedChanges(WaitingRoles roles, DiskSteps steps, StalledReplicas stalled) {
     public static DelayedChanges of(
             int brokerId, PartitionRegistry partitions, PartitionLogs logs, ReplicaFetchers fetchers) {

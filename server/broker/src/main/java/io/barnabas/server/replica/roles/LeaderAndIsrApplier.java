@@ -196,12 +196,6 @@ public final class LeaderAndIsrApplier {
         return version >= FIRST_VERSION_BY_TOPIC_ID ? answer : answer.setTopicName(state.topicName());
     }
 
-    /** Applies the waiting role after the partition's log has loaded or failed to load. */
-    public Errors onLogSettled(TopicPartition tp) {
-        WaitingRoles.Role role = waiting.take(tp);
-        return role == null ? Errors.NONE : steps.run(List.of(stepOf(role))).get(0);
-    }
-
     private Errors apply(TopicPartition tp, WaitingRoles.Role role) {
         Errors refusal = whyRefused(tp, role);
         if (refusal != Errors.NONE) {
@@ -213,13 +207,6 @@ public final class LeaderAndIsrApplier {
         boolean isNew = hosted == null;
         if (hosted == null) {
             hosted = newPartition.apply(tp);
-        }
-        if (isNew && logs.isLoading(tp)) {
-            waiting.put(tp, role);
-            if (state.leader() == brokerId) {
-                logs.prioritize(tp);
-            }
-            return Errors.NONE;
         }
         if (isNew
                 && state.leader() >= 0

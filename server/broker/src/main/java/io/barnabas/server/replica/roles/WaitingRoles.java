@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The latest roles of partitions whose logs are still being recovered, or whose disks are stalled. The controller already has its response. Clients get retriable
- * errors until the role starts. Thread-safe.
+ * The latest roles of partitions whose disks are stalled. The controller already has its response. Clients get retriable errors until the
+ * role starts. Thread-safe.
  */
 public final class WaitingRoles {
     private static final Logger LOG = LoggerFactory.getLogger("state.change.logger");
@@ -35,7 +35,7 @@ public final class WaitingRoles {
 
     void put(TopicPartition tp, Role role) {
         LOG.info(
-                "[Broker id={}] Partition {} starts in leader epoch {} (leader {}) when its log is recovered and its disk responds",
+                "[Broker id={}] Partition {} starts in leader epoch {} (leader {}) when its disk responds",
                 brokerId,
                 tp,
                 role.state().leaderEpoch(),

@@ -1,6 +1,6 @@
 /**
- * Applies the controller's LeaderAndIsr and StopReplica requests, also to replicas whose logs are damaged, still
- * loading, or on a stalled disk.
+ * Applies the controller's LeaderAndIsr and StopReplica requests, also to replicas whose logs are damaged
+ * or on a stalled disk.
  */
 @NullMarked
 package io.barnabas.server.replica.roles;

@@ -3,6 +3,7 @@ package io.barnabas.server.replica.roles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
@@ -14,19 +15,20 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.Follower;
 import io.barnabas.partition.Leader;
 import io.barnabas.server.replica.ReplicaFixture;
+import io.barnabas.storage.log.DiskState;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Roles of partitions whose logs are still being recovered: partition 0 is, partition 1 is not. */
+/** Roles of partitions that have no role yet, and whose disk is stalled: that of partition 0 is, that of partition 1 is not. */
 class WaitingRolesTest {
-    private static final TopicPartition LOADING = new TopicPartition("orders", 0);
+    private static final TopicPartition STALLED = new TopicPartition("orders", 0);
 
     private final ReplicaFixture broker = new ReplicaFixture();
 
     @BeforeEach
     void setUp() {
-        broker.logs.loading.add(LOADING);
+        broker.setDiskState(STALLED, DiskState.STALLED);
     }
 
     private Errors sendState(int leader, int leaderEpoch, int partition) {
@@ -35,9 +37,8 @@ class WaitingRolesTest {
         return Errors.forCode(response.topics().get(0).partitionErrors().get(0).errorCode());
     }
 
-    private Errors settle() {
-        broker.logs.loading.clear();
-        return broker.manager.onLogSettled(LOADING);
+    private void resume() {
+        broker.setDiskState(STALLED, DiskState.RESPONSIVE);
     }
 
     private void expectNotHosted() {
@@ -45,18 +46,17 @@ class WaitingRolesTest {
     }
 
     @Test
-    void shouldServeTheOthersAndTakeTheRoleWhenTheLogIsThere() {
+    void shouldServeTheOthersAndTakeTheRoleWhenTheDiskResponds() {
         // When
         Errors answer = sendState(0, 3, 0);
         Errors other = sendState(0, 3, 1);
 
         // Then
         assertEquals(List.of(Errors.NONE, Errors.NONE), List.of(answer, other));
-        assertEquals(List.of(LOADING), broker.logs.wanted);
         assertEquals(
                 List.of(Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.NONE),
                 broker.produce(1, 0, 1).errors());
-        assertEquals(Errors.NONE, settle());
+        resume();
         Leader leader = assertInstanceOf(
                 Leader.class, broker.manager.partition("orders", 0).state());
         assertEquals(3, leader.leaderEpoch());
@@ -71,7 +71,7 @@ class WaitingRolesTest {
 
         // When / Then
         assertEquals(Errors.STALE_CONTROLLER_EPOCH, sendState(0, 4, 0));
-        settle();
+        resume();
         assertEquals(5, broker.manager.partition("orders", 0).state().leaderEpoch());
         assertInstanceOf(Follower.class, broker.manager.partition("orders", 0).state());
     }
@@ -83,9 +83,9 @@ class WaitingRolesTest {
 
         // When / Then
         assertEquals(Errors.FENCED_LEADER_EPOCH, stop(2));
-        assertEquals(Errors.NONE, stop(3));
-        assertEquals(List.of(LOADING), broker.logs.deleted);
-        assertEquals(Errors.NONE, settle());
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, stop(3));
+        resume();
+        assertEquals(List.of(STALLED), broker.logs.deleted);
         expectNotHosted();
     }
 
@@ -93,6 +93,7 @@ class WaitingRolesTest {
     void shouldMakeADeletionDurableBeforeItAnswers() {
         // Given
         sendState(0, 3, 0);
+        resume();
 
         // When
         stop(3);
@@ -119,16 +120,11 @@ class WaitingRolesTest {
     void shouldSayWhenTheLogTurnsOutToBeBroken() {
         // Given
         sendState(0, 3, 0);
-        broker.logs.broken.add(LOADING);
+        broker.logs.broken.add(STALLED);
 
         // When / Then
-        assertEquals(Errors.KAFKA_STORAGE_ERROR, settle());
+        resume();
+        assertTrue(broker.logs.rolesRequested);
         assertEquals(List.of(Errors.KAFKA_STORAGE_ERROR), broker.produce(1, 0).errors());
-    }
-
-    @Test
-    void shouldDoNothingForALogThatNoRoleWaitsFor() {
-        assertEquals(Errors.NONE, settle());
-        expectNotHosted();
     }
 }

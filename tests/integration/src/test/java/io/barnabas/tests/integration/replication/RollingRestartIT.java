@@ -157,11 +157,11 @@ class RollingRestartIT {
         Files.move(file, saved);
         Files.createLink(file, pipe);
         roll.say("\n");
-        cluster.broker(2).start(Product.BARNABAS);
-        admin.awaitInSync(TOPIC, 3);
+        cluster.broker(2).launch(Product.BARNABAS);
+        cluster.broker(2).process().awaitLine("Loading logs from log dirs", LIMIT);
 
         // Then
-        roll.awaitLine("Waiting: broker 2 is recovering its logs.", LIMIT);
+        roll.awaitLine("Waiting: broker 2 has not registered again.", LIMIT);
         expect(2, mayStop(3), "orders-0");
         SmallDisk.run("cp", saved.toString(), pipe.toString());
         Files.move(saved, file, StandardCopyOption.ATOMIC_MOVE);

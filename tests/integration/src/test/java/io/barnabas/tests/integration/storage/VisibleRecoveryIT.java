@@ -45,7 +45,7 @@ class VisibleRecoveryIT {
 
     @ParameterizedTest
     @EnumSource(Product.class)
-    void shouldShowTheRecoveryAndServeTheOtherPartitions(Product controller) throws Exception {
+    void shouldShowTheRecoveryAndStartOnlyAfterIt(Product controller) throws Exception {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster cluster = new BrokerCluster(work, zooKeeper, 2);
                 ClusterAdmin admin = new ClusterAdmin(cluster)) {
@@ -65,11 +65,10 @@ class VisibleRecoveryIT {
             Files.createLink(file, pipe);
 
             // When
-            broker.start(Product.BARNABAS, "barnabas.http.listener=" + console);
+            broker.launch(Product.BARNABAS, "barnabas.http.listener=" + console);
 
             // Then
             await("/caught-up", 503, "Logs that are still to be recovered: 1.");
-            write(cluster, "loaded");
             assertShowsRecovery(broker);
 
             // When the loading goes on
@@ -77,27 +76,29 @@ class VisibleRecoveryIT {
             Files.move(saved, file, StandardCopyOption.ATOMIC_MOVE);
 
             // Then
+            broker.awaitStarted();
             await("/caught-up", 200, "OK");
             admin.awaitInSync("slow", 2);
+            write(cluster, "loaded");
             await("/metrics", 200, "kafka_server_kafkaserver_brokerstate 3");
             assertFalse(get("/metrics").body().contains("torecover"));
-            assertFalse(get("/brokers").body().contains("Logs in recovery"));
+            await("/brokers", 200, "</html>");
         }
     }
 
     private void assertShowsRecovery(ClusterBroker broker) {
         await("/health", 200, "OK");
-        await("/ready", 200, "OK");
+        await("/ready", 503, "Logs that are still to be recovered: 1.");
         String dir = "{dir=\"" + broker.dataDir() + "\"";
         await("/metrics", 200, "kafka_server_kafkaserver_brokerstate 2");
         await("/metrics", 200, "kafka_log_logmanager_remaininglogstorecover" + dir + "} 1");
         await("/metrics", 200, "kafka_log_logmanager_remainingsegmentstorecover" + dir);
-        await("/", 200, "Logs in recovery on broker 2");
-        await("/brokers", 200, broker.dataDir() + " has 1 log left.");
+        await("/brokers", 503, "Logs that are still to be recovered: 1.");
         RunningProcess doctor =
                 Installation.run(work, "kafka-doctor.sh", "--timeout-ms=20000", "--bootstrap-server", broker.address());
         doctor.awaitExit(LIMIT);
-        assertTrue(doctor.said("Logs in recovery on broker 2"), doctor::transcript);
+        assertTrue(doctor.said("refused the connection"), doctor::transcript);
+        assertFalse(broker.process().said("] started"), broker.process()::transcript);
     }
 
     private static void write(BrokerCluster cluster, String topic) {
