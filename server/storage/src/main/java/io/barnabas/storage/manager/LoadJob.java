@@ -94,7 +94,7 @@ final class LoadJob {
             progress.accept(0);
             if (loader.hasLostRecords()) {
                 hasLostRecords = true;
-                directory.onLostRecords();
+                directory.onLostRecords(topicPartition);
             }
         }
     }

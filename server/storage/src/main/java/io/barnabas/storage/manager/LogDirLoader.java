@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +43,8 @@ final class LogDirLoader {
     private @Nullable String mount;
     private @Nullable String run;
     private @Nullable String killedRun;
-    private volatile boolean hasLostRecords;
+    /** The logs in which the load has found records missing or damaged. */
+    private final Set<TopicPartition> withLoss = ConcurrentHashMap.newKeySet();
 
     LogDirLoader(LogDir dir, LogCheckpoints checkpoints) {
         this.dir = dir;
@@ -59,28 +61,30 @@ final class LogDirLoader {
         return clean;
     }
 
-    /** Whether the directory was not shut down cleanly, is new, or lacks logs that it had. */
+    /** Whether the directory was not shut down cleanly, is new, or lacks logs or records that it had. */
     boolean mayHaveLost() {
-        return !clean || lacksLogs;
+        return !clean || lacksLogs || !withLoss.isEmpty();
     }
 
     LogDirAtStart atStart() {
         Set<TopicPartition> logs = Set.copyOf(found);
-        return new LogDirAtStart(
-                dir.toString(), mayHaveLost(), brokerEpoch, clean ? logs : Set.of(), logs, run, killedRun);
+        Set<TopicPartition> intact = new HashSet<>(clean ? logs : Set.of());
+        intact.removeAll(withLoss);
+        return new LogDirAtStart(dir.toString(), mayHaveLost(), brokerEpoch, intact, logs, run, killedRun);
     }
 
     /** Records that the recovery of a log has found records missing or damaged. */
-    void onLostRecords() {
-        hasLostRecords = true;
+    void onLostRecords(TopicPartition tp) {
+        withLoss.add(tp);
     }
 
     /**
-     * Whether the start was reported as one after a kill, and records have turned out to be lost. The controller stores no correction, so
-     * the next start must report a possible loss, however this run ends.
+     * Whether the start counts as one after a kill, although records have turned out to be lost. The registration reports the kill for
+     * the sake of the other logs, and the controller stores no correction. So the next start must report a possible loss, however this
+     * run ends.
      */
     boolean hasUnreportedLoss() {
-        return killedRun != null && hasLostRecords;
+        return killedRun != null && !withLoss.isEmpty();
     }
 
     /** The epoch in the marker of the last clean shutdown; -1 if there is none. */

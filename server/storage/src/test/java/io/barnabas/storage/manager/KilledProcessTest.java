@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -230,5 +231,20 @@ class KilledProcessTest {
 
         assertTrue(atStart().mayHaveLost());
         assertNull(atStart().killedRun());
+    }
+
+    @Test
+    void shouldReportALossInACleanDirectoryAlsoAfterAStopBeforeTheRegistration() throws IOException {
+        logs.close();
+        resize(Files.size(segment()) / 2);
+
+        start();
+        assertTrue(atStart().mayHaveLost());
+        assertEquals(Set.of(), atStart().intact());
+
+        logs.manager.loading().keepUnclean();
+        start();
+        assertTrue(atStart().mayHaveLost());
+        assertEquals(Set.of(), atStart().intact());
     }
 }
