@@ -51,6 +51,12 @@ public final class EncryptionFeature implements Feature {
         return MasterKeyConfig.of(config).encrypts() ? List.of(EncryptionRules.FEATURE) : List.of();
     }
 
+    /** Reads the master keys again. A rotation reaches only registered brokers, so this one has missed any during its load. */
+    @Override
+    public CompletableFuture<Void> onRegistered() {
+        return beforeLogsLoad();
+    }
+
     @Override
     public void start(ApiServices services) {
         encryption.follow(services.metadataCache()::image);

@@ -108,13 +108,16 @@ public final class Keyring {
     }
 
     /**
-     * Continues with the cluster's master key. A ring without any takes the newest one.
+     * Continues with the cluster's master key. A ring without any takes the newest one. A further call changes the master key in use only
+     * if a rotation has retired it since.
      *
      * @param sample a key that it has wrapped
      * @param retiredKeys the names of the master keys that rotations have replaced
      */
     public synchronized void join(Wrapped sample, Collection<String> retiredKeys) {
-        inUse = new InUse(List.of(sample), false);
+        if (inUse == null || (retiredKeys.contains(inUse()) && !retired.contains(inUse()))) {
+            inUse = new InUse(List.of(sample), false);
+        }
         retired = Set.copyOf(retiredKeys);
     }
 
