@@ -125,11 +125,13 @@ class TransactionMutationsTest {
         expect("MarkersFollowDecisions", marker(0, marker -> marker.setTransactionResult(!marker.transactionResult())));
     }
 
+    /** These seeds have clients of version 2. A leader would refuse the marker, so it also loses its version. */
     @Test
     void shouldNoticeAMarkerThatDoesNotFenceTheEpochBefore() {
-        expect(
-                "MarkersFollowDecisions",
-                marker(0, marker -> marker.setProducerEpoch((short) Math.max(0, marker.producerEpoch() - 1))));
+        Hooks withOldEpoch =
+                marker(0, marker -> marker.setProducerEpoch((short) Math.max(0, marker.producerEpoch() - 1))
+                        .setTransactionVersion((byte) 0));
+        Mutations.expect("MarkersFollowDecisions", withOldEpoch, 6, 16);
     }
 
     /** The hole in the protocol that version 2 closes (KAFKA-17754). The brokers are unchanged, and these seeds have only old clients. */
