@@ -132,16 +132,26 @@ final class LogRecovery {
                         ident,
                         segment.logFile());
             }
-            LogSegment next = segments.higher(segment.baseOffset());
-            if (next != null && producers.snapshots().file(next.baseOffset()).isPresent()) {
-                // The snapshot knows more. Compaction may have removed the end of a transaction from the segment.
-                ProducerState.before(segment, segments, context)
-                        .recover(segment, null, checkpoint.recoveryPoint(), this::onBatch, this::onLoss);
-            } else {
-                recoverSegment(segment, null);
+            try {
+                index(segment);
+            } catch (LoadCancelledException e) {
+                // The next start would trust the unfinished indexes. Without an offset index, it builds them all again.
+                segment.offsetIndex().deleteIfExists();
+                throw e;
             }
             // No later flush reaches below the recovery point.
             segment.txnIndex().flush();
+        }
+    }
+
+    private void index(LogSegment segment) throws IOException {
+        LogSegment next = segments.higher(segment.baseOffset());
+        if (next != null && producers.snapshots().file(next.baseOffset()).isPresent()) {
+            // The snapshot knows more. Compaction may have removed the end of a transaction from the segment.
+            ProducerState.before(segment, segments, context)
+                    .recover(segment, null, checkpoint.recoveryPoint(), this::onBatch, this::onLoss);
+        } else {
+            recoverSegment(segment, null);
         }
     }
 

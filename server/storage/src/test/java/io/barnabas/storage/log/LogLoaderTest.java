@@ -316,6 +316,32 @@ class LogLoaderTest {
     }
 
     @Test
+    void shouldBuildTheIndexesAgainIfAStopHasCancelledThat(@TempDir Path root) throws IOException {
+        // Given a segment with so many batches that its index files are written while they are built
+        Map<String, String> config = Map.of("index.interval.bytes", "1");
+        LogFixture large = new LogFixture(root);
+        log = large.create(config);
+        for (int i = 0; i < 1000; i++) {
+            large.now++;
+            large.append(log, 1, 1);
+        }
+        log.close();
+        Files.delete(LogFileNames.file(large.directory(), 0, LogFileNames.INDEX));
+        LogLoader.Checkpoint clean = new LogLoader.Checkpoint(1000, 0, 0, true);
+        int[] batches = {0};
+        LogLoader stopped = new LogLoader(
+                large.context(), large.directory(), LogConfig.of(config), clean, () -> batches[0]++ > 900);
+        assertThrows(LoadCancelledException.class, stopped::load);
+        stopped.abandon();
+
+        // When
+        log = large.load(config, clean);
+
+        // Then
+        assertEquals(large.now, log.logSegments().get(0).largestTimestamp());
+    }
+
+    @Test
     void shouldLoadAPlainSegmentWithHighOffsetsInALogThatHasAKey(@TempDir Path other) throws IOException {
         try (RewrittenLogs logs = new RewrittenLogs(other).start()) {
             // Given
