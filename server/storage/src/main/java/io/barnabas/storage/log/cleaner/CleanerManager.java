@@ -6,6 +6,7 @@ import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.log.RewritableLog;
 import io.barnabas.storage.log.segment.LogSegment;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.NoSuchFileException;
 import java.util.Collection;
 import java.util.Collections;
@@ -152,6 +153,9 @@ final class CleanerManager {
             return CleanableLog.of(log, firstDirtyOffset(log), now);
         } catch (NoSuchFileException e) {
             LOG.debug("The cleaning of {} waits", log, log.failed("Error while looking at " + log, e));
+            return null;
+        } catch (ClosedChannelException e) {
+            LOG.debug("A segment of {} was deleted while the cleaner looked at it", log, e);
             return null;
         } catch (IOException | RuntimeException e) {
             if (isServed(log)) {

@@ -315,6 +315,24 @@ class LogCleanerTest {
         }
     }
 
+    /** A truncation that empties a log closes its segments at once, and the cleaner looks at segments without the log's lock. */
+    @Test
+    void shouldNotGiveALogUpForASegmentThatWasClosedMeanwhile() throws IOException {
+        // Given a log whose first timestamp must be read from the file
+        overrides.put(
+                "facts", Map.of("cleanup.policy", "compact", "segment.bytes", "2000", "max.compaction.lag.ms", "1"));
+        fill(log(TP), 20);
+        manager.close();
+        start();
+        log(TP).logSegments().get(0).closeHandlers();
+
+        // When
+        cleanOnce();
+
+        // Then
+        assertEquals(Set.of(), cleaner.uncleanablePartitions());
+    }
+
     private static MetricName ofManager(String name) {
         return MetricName.of("kafka.log", "LogCleanerManager", name);
     }
