@@ -44,13 +44,14 @@ public record CutRules(
                 .toList();
     }
 
-    /**
-     * Whether lagging followers must stay in the ISR for now. While a cut is being proved, a shrink could remove the only successors. And
-     * a shrink to the leader alone needs a working link to the controller, as in Apache Kafka.
-     */
-    public boolean holdsShrink() {
-        return needsController()
-                || (!hasEnoughInSync() && leader.isr().stream().anyMatch(id -> isSilent(id) && !isCutOff(id)));
+    /** Whether a shrink must wait for the proof of a cut. It could remove the only successors. */
+    public boolean awaitsProof() {
+        return !hasEnoughInSync() && leader.isr().stream().anyMatch(id -> isSilent(id) && !isCutOff(id));
+    }
+
+    /** Whether the leader could only go on alone, and lacks the link to the controller that this takes, as in Apache Kafka. */
+    public boolean needsController() {
+        return links.isSilent(leader.leaderId(), controllerId) && wouldBeAlone();
     }
 
     /** The replicas to which the partition should be offered. */
@@ -98,11 +99,6 @@ public record CutRules(
     private boolean areOnlyFollowersIsolated() {
         return links.silentTowards(leader.leaderId()) < 2
                 && followers().filter(leader::isInSync).allMatch(links::isCutOff);
-    }
-
-    /** Whether the leader could only go on alone, and lacks the link to the controller that this takes. */
-    private boolean needsController() {
-        return links.isSilent(leader.leaderId(), controllerId) && wouldBeAlone();
     }
 
     /** Whether the ISR has followers, and all of them are silent or lag. */

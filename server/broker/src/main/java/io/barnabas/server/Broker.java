@@ -148,8 +148,10 @@ public final class Broker {
                 InterBrokerProtocol.parse(config.interBrokerProtocolVersion().toString());
         this.controllerFinder =
                 new ControllerFinder(brokerId, () -> controller, metadataCache, this::controllerEndPointOf);
-        this.controllerLinks =
-                new RelayedLinks(ports.links(), ports.coordination().relay());
+        this.controllerLinks = new RelayedLinks(
+                ports.links(),
+                ports.coordination().relay(),
+                config.listeners().controlPlaneListenerName().isPresent());
         this.linkToController = linkToController(protocol);
         this.transactionVerifier = transactionVerifier(protocol);
         this.replicaManager = replicaManager(protocol);

@@ -40,9 +40,12 @@ import java.util.concurrent.ScheduledExecutorService;
 public final class RelayedLinks implements BrokerLinks {
     private final BrokerLinks links;
     private final BrokerRelay relay;
+    private final boolean hasControlPlaneListener;
     private final List<Link> open = new CopyOnWriteArrayList<>();
 
-    public RelayedLinks(BrokerLinks links, BrokerRelay relay) {
+    /** @param hasControlPlaneListener whether these links have a listener of their own, which can work while the relay is in use */
+    public RelayedLinks(BrokerLinks links, BrokerRelay relay, boolean hasControlPlaneListener) {
+        this.hasControlPlaneListener = hasControlPlaneListener;
         this.links = links;
         this.relay = relay;
     }
@@ -122,10 +125,13 @@ public final class RelayedLinks implements BrokerLinks {
                 direct.send(request, version, timeoutMs, handler);
             } else if (request instanceof AlterPartitionRequestData proposals) {
                 AlterPartitionRequestData allowed = AlterPartitionMessages.withoutLoneLeaders(proposals);
-                if (allowed.topics().isEmpty()) {
-                    Loop.tryExecute(loop(), () -> handler.onResponse(new AlterPartitionResponseData(), () -> {}));
-                } else {
+                if (!allowed.topics().isEmpty()) {
                     relay(allowed, version, timeoutMs, handler);
+                } else if (hasControlPlaneListener) {
+                    direct.send(request, version, timeoutMs, handler);
+                } else {
+                    // An attempt on the cut link would hold up all later proposals until its timeout.
+                    Loop.tryExecute(loop(), () -> handler.onResponse(new AlterPartitionResponseData(), () -> {}));
                 }
             } else {
                 relay(request, version, timeoutMs, handler);

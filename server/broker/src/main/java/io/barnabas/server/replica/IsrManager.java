@@ -54,6 +54,7 @@ final class IsrManager {
     private static final Backoff OFFER_BACKOFF = new Backoff(1_000, 60_000);
 
     private final int brokerId;
+    private final boolean hasControlPlaneListener;
     private final FollowerLinks links;
     private final AtomicBoolean checksCuts = new AtomicBoolean();
     /** The partitions that were offered during the current cut. */
@@ -76,6 +77,7 @@ final class IsrManager {
         this.links = links;
         this.nowMs = nowMs;
         this.brokerId = config.brokerId();
+        this.hasControlPlaneListener = config.hasControlPlaneListener();
         this.resolutionMs = Math.min(RESOLUTION_MS, config.replicaLagTimeMaxMs() / 20);
         this.peers = peers;
         this.shrinks = meter(metrics, "IsrShrinksPerSec", "shrinks");
@@ -126,11 +128,16 @@ final class IsrManager {
             hosted.executeAlways(() -> {
                 Optional<CutRules> rules = links.rulesFor(hosted.partition());
                 rules.ifPresent(cuts -> maybeOffer(hosted, cuts));
-                if (rules.filter(CutRules::holdsShrink).isEmpty()) {
+                if (rules.filter(this::holdsShrink).isEmpty()) {
                     submitShrink(hosted, hosted.partition().inSyncSet().maybeShrink());
                 }
             });
         }
+    }
+
+    /** The control plane listener may work although the link is reported as broken. Only an attempt can show that. */
+    private boolean holdsShrink(CutRules rules) {
+        return rules.awaitsProof() || (!hasControlPlaneListener && rules.needsController());
     }
 
     private void submitShrink(HostedPartition hosted, @Nullable IsrProposal proposal) {

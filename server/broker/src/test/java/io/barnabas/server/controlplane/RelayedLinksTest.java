@@ -34,7 +34,7 @@ class RelayedLinksTest implements BrokerRelay, ResponseHandler {
     private final FakeLinks direct = new FakeLinks();
     private final ReplicaFixture broker = new ReplicaFixture();
     private final LocalBroker localBroker = new LocalBroker(broker.manager, Runnable::run);
-    private final RelayedLinks links = new RelayedLinks(direct, this);
+    private final RelayedLinks links = new RelayedLinks(direct, this, false);
     private final BrokerLink link = links.open(0, null, "1");
     private final ApiMessage role = ReplicaFixture.leaderAndIsr(1, 0, 4, List.of(0), 0);
     private final CompletableFuture<byte[]> call = new CompletableFuture<>();
@@ -93,6 +93,15 @@ class RelayedLinksTest implements BrokerRelay, ResponseHandler {
 
         assertNull(relayed);
         assertEquals(List.of(AlterPartitionResponseData.class), outcomes);
+        assertEquals(1, direct.last().sent.size());
+    }
+
+    @Test
+    void shouldTryTheControlPlaneListenerForAShrinkToTheLeader() {
+        BrokerLink controlPlane = new RelayedLinks(direct, this, true).open(0, null, "1");
+
+        controlPlane.send(proposals(List.of(List.of(0))), (short) 1, 30_000, this);
+
         assertEquals(1, direct.last().sent.size());
     }
 

@@ -24,10 +24,16 @@ class CutOffLeaderTest {
     private static final String ISOLATED = "1>0 2>0 0>1 0>2";
     private static final int ACKS_ALL = -1;
 
-    private final ReplicaFixture broker = new ReplicaFixture();
-    private final ManualLoop timer = new ManualLoop();
+    private ReplicaFixture broker;
+    private ManualLoop timer;
 
     CutOffLeaderTest() {
+        start(new ReplicaFixture());
+    }
+
+    private void start(ReplicaFixture fixture) {
+        broker = fixture;
+        timer = new ManualLoop();
         var update = new UpdateMetadataRequestData()
                 .setControllerId(1)
                 .setControllerEpoch(1)
@@ -182,6 +188,18 @@ class CutOffLeaderTest {
         timer.periodic.forEach(Runnable::run);
 
         // Then
+        assertEquals(List.of("[0]"), proposalsAfter(0));
+    }
+
+    @Test
+    void shouldProposeToShrinkToItselfIfTheControllerHasItsOwnListener() {
+        start(new ReplicaFixture(true, true));
+        leadWithOnlyFollower(1);
+        report("0>1 1>0");
+        assertEquals(List.of(), proposalsAfter(31_000));
+
+        timer.periodic.forEach(Runnable::run);
+
         assertEquals(List.of("[0]"), proposalsAfter(0));
     }
 
