@@ -226,14 +226,14 @@ public class RollingRestartCommand extends AdminTool {
         try {
             Set<TopicPartition> moves = ports.moves();
             if (!moves.isEmpty()) {
-                err.println("Warning: a reassignment is moving " + count(moves.size(), "partition") + ", for example "
-                        + Collections.min(moves) + ". If a topic is compacted, a restart can make its copy begin again,"
-                        + " or bring deleted keys back. Let such moves end first: kafka-reassign-partitions.sh --list"
-                        + " shows them.");
+                err.println("Warning: a reassignment is moving " + count(moves.size(), "partition")
+                        + (moves.size() == 1 ? ": " : ", for example ") + Collections.min(moves)
+                        + ". If a topic is compacted, a restart can make its copy begin again, or bring deleted keys"
+                        + " back. The restart does not wait, so let such moves end first."
+                        + " kafka-reassign-partitions.sh --list shows them.");
             }
         } catch (ApiException e) {
-            // Only the controller knows the moves, and the roll may be meant to repair a controller that does not
-            // answer.
+            // Only the controller knows the moves, and the roll may be meant to repair a controller that hangs.
             err.println("Warning: could not check for running reassignments. " + e.getMessage());
         }
     }
