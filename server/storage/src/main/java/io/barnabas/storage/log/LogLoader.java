@@ -309,6 +309,12 @@ public final class LogLoader {
                 indexed.add(offset);
             }
         }
+        for (long offset : LogFileNames.offsets(names, LogFileNames.INDEXING)) {
+            // An earlier load has ended while it rebuilt these indexes. Without the offset index, all are built again.
+            Files.deleteIfExists(LogFileNames.file(directory, offset, LogFileNames.INDEX));
+            Files.delete(LogFileNames.file(directory, offset, LogFileNames.INDEXING));
+            indexed.remove(offset);
+        }
         List<LogSegment> found = new ArrayList<>(baseOffsets.size());
         for (long baseOffset : baseOffsets) {
             SegmentKey ofSegment = keyOf(LogFileNames.file(directory, baseOffset, LogFileNames.LOG));

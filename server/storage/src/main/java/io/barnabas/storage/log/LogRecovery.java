@@ -5,12 +5,15 @@ import io.barnabas.common.record.EmptiedBatch;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
 import io.barnabas.storage.log.index.CorruptIndexException;
+import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
 import io.barnabas.storage.log.segment.SegmentScan;
 import io.barnabas.storage.log.segment.TrustedPart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -132,26 +135,22 @@ final class LogRecovery {
                         ident,
                         segment.logFile());
             }
-            try {
-                index(segment);
-            } catch (LoadCancelledException e) {
-                // The next start would trust the unfinished indexes. Without an offset index, it builds them all again.
-                segment.offsetIndex().deleteIfExists();
-                throw e;
+            // No recovery reads below the recovery point. Without the mark, a start after a stop or a kill would trust
+            // the unfinished indexes.
+            Path mark =
+                    segment.logFile().resolveSibling(LogFileNames.prefix(segment.baseOffset()) + LogFileNames.INDEXING);
+            Files.write(mark, new byte[0]);
+            LogSegment next = segments.higher(segment.baseOffset());
+            if (next != null && producers.snapshots().file(next.baseOffset()).isPresent()) {
+                // The snapshot knows more. Compaction may have removed the end of a transaction from the segment.
+                ProducerState.before(segment, segments, context)
+                        .recover(segment, null, checkpoint.recoveryPoint(), this::onBatch, this::onLoss);
+            } else {
+                recoverSegment(segment, null);
             }
             // No later flush reaches below the recovery point.
             segment.txnIndex().flush();
-        }
-    }
-
-    private void index(LogSegment segment) throws IOException {
-        LogSegment next = segments.higher(segment.baseOffset());
-        if (next != null && producers.snapshots().file(next.baseOffset()).isPresent()) {
-            // The snapshot knows more. Compaction may have removed the end of a transaction from the segment.
-            ProducerState.before(segment, segments, context)
-                    .recover(segment, null, checkpoint.recoveryPoint(), this::onBatch, this::onLoss);
-        } else {
-            recoverSegment(segment, null);
+            Files.delete(mark);
         }
     }
 

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -316,7 +317,7 @@ class LogLoaderTest {
     }
 
     @Test
-    void shouldBuildTheIndexesAgainIfAStopHasCancelledThat(@TempDir Path root) throws IOException {
+    void shouldBuildTheIndexesAgainIfAnEarlierLoadHasEndedDuringThat(@TempDir Path root) throws IOException {
         // Given a segment with so many batches that its index files are written while they are built
         Map<String, String> config = Map.of("index.interval.bytes", "1");
         LogFixture large = new LogFixture(root);
@@ -339,6 +340,7 @@ class LogLoaderTest {
 
         // Then
         assertEquals(large.now, log.logSegments().get(0).largestTimestamp());
+        assertEquals(Set.of(), LogFileNames.offsets(large.files(), LogFileNames.INDEXING));
     }
 
     @Test

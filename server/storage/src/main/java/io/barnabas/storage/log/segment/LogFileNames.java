@@ -31,6 +31,9 @@ public final class LogFileNames {
     /** An empty file in a log that is copied anew, and is incomplete below the file's offset. Apache Kafka ignores it. */
     public static final String INCOMPLETE = ".incomplete";
 
+    /** An empty file beside a segment whose indexes are being rebuilt, and so are incomplete. Apache Kafka ignores it. */
+    public static final String INDEXING = ".indexing";
+
     /** The whole name of an empty file in a log in which an erasure has left empty batches. Apache Kafka ignores it. */
     public static final String EMPTY_BATCHES = "empty-batches";
 
@@ -112,6 +115,7 @@ public final class LogFileNames {
                 || suffix.equals(SNAPSHOT)
                 || suffix.equals(MISSING)
                 || suffix.equals(INCOMPLETE)
+                || suffix.equals(INDEXING)
                 || suffix.equals(UNFLUSHED);
     }
 
