@@ -198,11 +198,10 @@ public final class KafkaServer {
                     threads.scheduler());
             loadLogs(overrides);
             awaitZooKeeper();
-            if (stopRequested.isDone()) {
-                return;
+            if (!stopRequested.isDone()) {
+                startLogServices();
+                serve(brokerId, listeners, overrides);
             }
-            startLogServices();
-            serve(brokerId, listeners, overrides);
         } catch (CoordinationException e) {
             throw new StartupException(e.getMessage(), e);
         } catch (ConfigException e) {
@@ -215,8 +214,10 @@ public final class KafkaServer {
         } catch (IOException e) {
             throw new StartupException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
         }
-        BrokerMain.logVersion(startTimeMs);
-        LOG.info("{}started", id);
+        if (isServing) {
+            BrokerMain.logVersion(startTimeMs);
+            LOG.info("{}started", id);
+        }
     }
 
     /** Locks the log directories, and reads from ZooKeeper what the logs need while they load. It changes no log. */
@@ -379,6 +380,10 @@ public final class KafkaServer {
         List<EndPoint> endPoints = Listeners.advertised(config, socketServer::boundPort);
         Map<String, CompletableFuture<?>> ready = broker.handlers().authorizer().start(endPoints);
         register(brokerId, endPoints);
+        if (stopRequested.isDone()) {
+            return;
+        }
+        await(broker.features().all(), Feature::onRegistered);
         broker.start();
         overrides.forEach(broker::onTopicConfig);
         started = broker;
@@ -474,6 +479,7 @@ public final class KafkaServer {
         }
     }
 
+    /** Returns when the broker is registered, or as soon as a stop is requested. */
     private void register(int brokerId, List<EndPoint> endPoints) {
         BrokerRegistration registration = new BrokerRegistration(
                 brokerId,
@@ -486,8 +492,8 @@ public final class KafkaServer {
         long limitMs = config.zooKeeper().sessionTimeoutMs()
                 + (long) config.zooKeeper().connectionTimeoutMs();
         try {
-            long epoch = broker.register(registration).get(limitMs, TimeUnit.MILLISECONDS);
-            LOG.debug("Registered with broker epoch {}", epoch);
+            CompletableFuture.anyOf(broker.register(registration), stopRequested)
+                    .get(limitMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | CompletionException e) {
             throw new StartupException(e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
@@ -499,7 +505,6 @@ public final class KafkaServer {
             Thread.currentThread().interrupt();
             throw new StartupException("interrupted while registering", e);
         }
-        await(broker.features().all(), Feature::onRegistered);
     }
 
     /**

@@ -17,8 +17,8 @@ import io.barnabas.coordination.zookeeper.EmbeddedZooKeeper;
 import io.barnabas.server.KafkaServer;
 import io.barnabas.server.StartupException;
 import io.barnabas.server.config.KafkaConfig;
+import java.io.IOException;
 import java.io.OutputStream;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -108,7 +108,7 @@ class BrokerStartTest {
             start.start();
             try (OutputStream toLoad = Files.newOutputStream(pipe)) {
                 // Then
-                assertThrows(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+                assertFalse(isOpen(port));
                 assertNull(client.exists(REGISTRATION, false));
                 assertFalse(Files.exists(marker));
 
@@ -123,6 +123,43 @@ class BrokerStartTest {
 
             // Then the marker has the epoch of the first run, because the second one has not registered
             assertEquals(cleanStop, Files.readString(marker));
+        }
+    }
+
+    @Test
+    void shouldStayCleanAfterAStopWhileItWaitsForItsRegistration(@TempDir Path data) throws Exception {
+        try (EmbeddedZooKeeper server = EmbeddedZooKeeper.startInMemory(data.resolve("zookeeper"))) {
+            // Given a broker that has loaded its logs, and waits until a predecessor's session ends
+            Path logs = data.resolve("kafka");
+            int port = startAndStop(server, logs);
+            Path marker = logs.resolve(".kafka_cleanshutdown");
+            String cleanStop = Files.readString(marker);
+            ZooKeeper client = new ZooKeeper(server.connectString(), 20_000, event -> {});
+            KafkaServer broker = broker(server, logs, port);
+            try {
+                client.create(REGISTRATION, PREDECESSOR, Ids.OPEN_ACL_UNSAFE, EPHEMERAL);
+                CompletableFuture<Void> start = CompletableFuture.runAsync(broker::startup);
+                while (!isOpen(port) && !start.isDone()) {
+                    LockSupport.parkNanos(MILLISECONDS.toNanos(10));
+                }
+                assertFalse(start.isDone(), start::toString);
+            } finally {
+                // When
+                broker.shutdown();
+                client.close();
+            }
+
+            // Then
+            assertEquals(cleanStop, Files.readString(marker));
+        }
+    }
+
+    private static boolean isOpen(int port) {
+        try {
+            new Socket(InetAddress.getLoopbackAddress(), port).close();
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 
