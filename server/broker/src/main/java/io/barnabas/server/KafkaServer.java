@@ -491,19 +491,27 @@ public final class KafkaServer {
         // A stale registration may have to expire first, which takes a little longer than a session time-out.
         long limitMs = config.zooKeeper().sessionTimeoutMs()
                 + (long) config.zooKeeper().connectionTimeoutMs();
-        try {
-            CompletableFuture.anyOf(broker.register(registration), stopRequested)
-                    .get(limitMs, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | CompletionException e) {
-            throw new StartupException(e.getCause().getMessage(), e.getCause());
-        } catch (TimeoutException e) {
-            throw new StartupException(
-                    "ZooKeeper at " + config.zooKeeper().connect() + " did not take the registration of " + "broker "
-                            + brokerId + " within " + limitMs + " ms: is it overloaded, or has it lost its quorum?",
-                    e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StartupException("interrupted while registering", e);
+        CompletableFuture<?> registeredOrStopped =
+                CompletableFuture.anyOf(broker.register(registration), stopRequested);
+        while (true) {
+            try {
+                registeredOrStopped.get(limitMs, TimeUnit.MILLISECONDS);
+                return;
+            } catch (ExecutionException | CompletionException e) {
+                throw new StartupException(e.getCause().getMessage(), e.getCause());
+            } catch (TimeoutException e) {
+                if (coordination.connectionProblem().isEmpty()) {
+                    throw new StartupException(
+                            "ZooKeeper at " + config.zooKeeper().connect() + " did not take the registration of broker "
+                                    + brokerId + " within " + limitMs + " ms: is it overloaded?",
+                            e);
+                }
+                // The outage began at the end of the load, and the client had not noticed it yet.
+                awaitZooKeeper();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new StartupException("interrupted while registering", e);
+            }
         }
     }
 
