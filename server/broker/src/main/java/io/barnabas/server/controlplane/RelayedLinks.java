@@ -38,6 +38,9 @@ import java.util.concurrent.ScheduledExecutorService;
  * <p>Relayed requests are not authorized: whoever can write to ZooKeeper can also change the ACLs.
  */
 public final class RelayedLinks implements BrokerLinks {
+    /** The timeout of a request to the control plane listener while the link counts as cut. Later proposals wait for so long. */
+    private static final int DIRECT_ATTEMPT_MS = 2_000;
+
     private final BrokerLinks links;
     private final BrokerRelay relay;
     private final boolean hasControlPlaneListener;
@@ -128,14 +131,32 @@ public final class RelayedLinks implements BrokerLinks {
                 if (!allowed.topics().isEmpty()) {
                     relay(allowed, version, timeoutMs, handler);
                 } else if (hasControlPlaneListener) {
-                    direct.send(request, version, timeoutMs, handler);
+                    tryDirectly(request, version, handler);
                 } else {
-                    // An attempt on the cut link would hold up all later proposals until its timeout.
-                    Loop.tryExecute(loop(), () -> handler.onResponse(new AlterPartitionResponseData(), () -> {}));
+                    Loop.tryExecute(loop(), () -> answerNone(handler));
                 }
             } else {
                 relay(request, version, timeoutMs, handler);
             }
+        }
+
+        private void tryDirectly(ApiMessage request, short version, ResponseHandler handler) {
+            direct.send(request, version, DIRECT_ATTEMPT_MS, new ResponseHandler() {
+                @Override
+                public void onResponse(ApiMessage response, Runnable release) {
+                    handler.onResponse(response, release);
+                }
+
+                @Override
+                public void onFailure(LinkException failure) {
+                    answerNone(handler);
+                }
+            });
+        }
+
+        /** A failure would make the sender repeat the same request for a minute, and later proposals would wait behind it. */
+        private static void answerNone(ResponseHandler handler) {
+            handler.onResponse(new AlterPartitionResponseData(), () -> {});
         }
 
         private void relay(ApiMessage request, short version, int timeoutMs, ResponseHandler handler) {

@@ -97,12 +97,16 @@ class RelayedLinksTest implements BrokerRelay, ResponseHandler {
     }
 
     @Test
-    void shouldTryTheControlPlaneListenerForAShrinkToTheLeader() {
+    void shouldBrieflyTryTheControlPlaneListenerForAShrinkToTheLeader() {
         BrokerLink controlPlane = new RelayedLinks(direct, this, true).open(0, null, "1");
 
         controlPlane.send(proposals(List.of(List.of(0))), (short) 1, 30_000, this);
+        FakeLinks.Sent attempt = direct.last().sent.remove();
+        attempt.fail(LinkException.Cause.TIMED_OUT);
 
-        assertEquals(1, direct.last().sent.size());
+        // An empty response lets later proposals join the next request.
+        assertEquals(2_000, attempt.timeoutMs());
+        assertEquals(List.of(AlterPartitionResponseData.class), outcomes);
     }
 
     /** Each partition's number is the size of its ISR. */
