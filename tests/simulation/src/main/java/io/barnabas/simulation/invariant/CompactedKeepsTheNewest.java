@@ -65,7 +65,15 @@ public final class CompactedKeepsTheNewest extends Invariant {
         }
         // A replica that is still catching up has copied a log that was compacted further than its own end.
         long compactedTo = log.endOffset() < history.compactedTo ? history.compactedTo : end;
+        Map<ByteBuffer, Newest> superseding =
+                history.compactedTo > compactedTo ? newest(history, history.compactedTo) : Map.of();
         newest(history, compactedTo).forEach((key, newest) -> {
+            // After a kill, the high watermark is that of a checkpoint. The log may have been compacted further before.
+            Newest later = superseding.get(key);
+            if (later != null
+                    && later.record().equals(present.get(later.record().offset()))) {
+                return;
+            }
             Record record = newest.record();
             if (record.offset() >= end || record.equals(present.get(record.offset())) || history.mayBeErased(record)) {
                 return;
