@@ -46,7 +46,7 @@ public final class LeaderProbe {
                     "It answers KAFKA_STORAGE_ERROR: the logs are offline. Its logs/server.log and"
                             + " logs/state-change.log say why.";
                 default ->
-                    "It answers " + error.name() + ". That is normal while it recovers its logs, and for a moment after"
+                    "It answers " + error.name() + ". That is normal for a moment after its start, and after"
                             + " an election. Otherwise it cannot open the logs, has lost its ZooKeeper session, or has"
                             + " not heard from the controller. Its logs/server.log says which.";
             };
