@@ -15,12 +15,18 @@ import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 import org.apache.zookeeper.server.quorum.SyncedLearnerTracker;
 import org.apache.zookeeper.server.quorum.Vote;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The leader election of a ZooKeeper server without data. Such a server may have lost its disk, and a silent server may have the last
- * copy, which a new leader would erase. So it completes a majority only after it has heard from all servers.
+ * copy, which a new leader would erase. So it supports a candidate only after it has heard from all servers, and only if none of them knows
+ * of newer data. It joins a working ensemble as usual.
+ *
+ * <p>Until then it votes only for itself, because the other servers count its vote by ZooKeeper's ordinary rules. For example, let server 1
+ * have the last copy, and server 2 an outdated one. If the empty server 3 voted for 2, then 2 would begin to lead. Server 1 would start, see
+ * that majority, and announce that it follows 2. To server 3 this would look like a working ensemble, and by joining it would erase the copy.
  *
  * <p>ZooKeeper's {@code db.autocreate=false} protects that copy too. But it needs an operator, who marks a first installation and repairs
  * the loss of a majority.
@@ -34,7 +40,20 @@ final class EmptyServerElection extends FastLeaderElection {
             Comparator.comparingLong(Vote::getPeerEpoch).thenComparingLong(Vote::getZxid);
 
     private final QuorumPeer server;
+    /**
+     * The last vote that each server has cast while it was looking for a leader. That vote names data at least as new as the server's own,
+     * whereas a follower names only its leader.
+     */
+    private final Map<Long, Vote> heard = new HashMap<>();
+    /** The candidate with the newest data that this server has refused to support in this call of {@link #lookForLeader}. */
+    private @Nullable Vote refused;
+
     private Set<Long> reported = Set.of();
+
+    /** Leaves ZooKeeper's election loop, which offers no other way to begin a new round. */
+    private static final class NewRound extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
 
     private EmptyServerElection(QuorumPeer server, QuorumCnxManager connections) {
         super(server, connections);
@@ -75,30 +94,76 @@ final class EmptyServerElection extends FastLeaderElection {
     }
 
     @Override
+    public Vote lookForLeader() throws InterruptedException {
+        while (true) {
+            refused = null;
+            try {
+                return super.lookForLeader();
+            } catch (NewRound expected) {
+                LOG.info("This server has heard from all servers, and begins a new round of the election");
+            }
+        }
+    }
+
+    /** Decides whether this server changes its vote from the current candidate to the new one. */
+    @Override
+    protected boolean totalOrderPredicate(
+            long newId, long newZxid, long newEpoch, long currentId, long currentZxid, long currentEpoch) {
+        if (!super.totalOrderPredicate(newId, newZxid, newEpoch, currentId, currentZxid, currentEpoch)) {
+            return false;
+        }
+        Vote candidate = new Vote(newId, newZxid, newEpoch);
+        if (hasData(server) || isSafe(candidate, heard, silent())) {
+            return true;
+        }
+        if (refused == null || BY_DATA.compare(candidate, refused) > 0) {
+            refused = candidate;
+        }
+        return false;
+    }
+
+    /** Counts the votes for a candidate. ZooKeeper calls this after each vote that it receives. */
+    @Override
     protected SyncedLearnerTracker getVoteTracker(Map<Long, Vote> votes, Vote candidate) {
         if (hasData(server)) {
             return super.getVoteTracker(votes, candidate);
         }
-        Set<Long> silent = new TreeSet<>(server.getVotingView().keySet());
-        silent.removeAll(votes.keySet());
-        // ZooKeeper also counts the servers that have already decided, without this server's vote. That count omits
-        // some that run.
-        if (votes.containsKey(server.getMyId()) && !silent.isEmpty() && !silent.equals(reported)) {
+        votes.forEach((id, vote) -> {
+            if (vote.getState() == ServerState.LOOKING) {
+                heard.put(id, vote);
+            }
+        });
+        Set<Long> silent = silent();
+        if (heard.containsKey(server.getMyId()) && !silent.isEmpty() && !silent.equals(reported)) {
             LOG.info("This server has no data. It waits for a working ensemble, or for the servers {}", silent);
             reported = silent;
         }
-        return super.getVoteTracker(countable(votes, candidate, silent), candidate);
+        // ZooKeeper offers a candidate only when its vote arrives. A new round makes all servers send their votes
+        // again.
+        if (refused != null && isSafe(refused, heard, silent)) {
+            throw new NewRound();
+        }
+        return super.getVoteTracker(isSafe(candidate, heard, silent) ? votes : ofDecidedServers(votes), candidate);
+    }
+
+    private Set<Long> silent() {
+        Set<Long> silent = new TreeSet<>(server.getVotingView().keySet());
+        silent.removeAll(heard.keySet());
+        return silent;
     }
 
     /**
-     * Returns all votes if no server can have newer data than the candidate. Otherwise it returns those of the servers that already lead
-     * or follow. It must not ask for a unanimous vote: two servers with data could then each wait for this one in turn, forever.
+     * Returns whether no server can have newer data than the candidate. This must not ask for a unanimous vote: two servers with data could
+     * then each wait for this one in turn, forever.
      */
-    static Map<Long, Vote> countable(Map<Long, Vote> votes, Vote candidate, Set<Long> silent) {
-        Map<Long, Vote> countable = new HashMap<>(votes);
-        if (!silent.isEmpty() || votes.values().stream().anyMatch(vote -> BY_DATA.compare(vote, candidate) > 0)) {
-            countable.values().removeIf(vote -> vote.getState() == ServerState.LOOKING);
-        }
-        return countable;
+    static boolean isSafe(Vote candidate, Map<Long, Vote> heard, Set<Long> silent) {
+        return silent.isEmpty() && heard.values().stream().allMatch(vote -> BY_DATA.compare(vote, candidate) <= 0);
+    }
+
+    /** Returns the votes of the servers that already lead or follow. If they are a majority, they have elected a leader without this server. */
+    static Map<Long, Vote> ofDecidedServers(Map<Long, Vote> votes) {
+        Map<Long, Vote> decided = new HashMap<>(votes);
+        decided.values().removeIf(vote -> vote.getState() == ServerState.LOOKING);
+        return decided;
     }
 }

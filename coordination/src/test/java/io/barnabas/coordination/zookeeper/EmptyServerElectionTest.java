@@ -1,7 +1,10 @@
 package io.barnabas.coordination.zookeeper;
 
-import static io.barnabas.coordination.zookeeper.EmptyServerElection.countable;
+import static io.barnabas.coordination.zookeeper.EmptyServerElection.isSafe;
+import static io.barnabas.coordination.zookeeper.EmptyServerElection.ofDecidedServers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import java.util.Set;
@@ -13,37 +16,36 @@ class EmptyServerElectionTest {
     private static final Vote FOR_EMPTY = new Vote(3, 0, 1, 0);
 
     @Test
-    void shouldCountNoVoteWhileAServerIsSilent() {
-        assertEquals(Map.of(), countable(Map.of(2L, FOR_EMPTY, 3L, FOR_EMPTY), FOR_EMPTY, Set.of(1L)));
+    void shouldSupportNobodyWhileAServerIsSilent() {
+        assertFalse(isSafe(FOR_EMPTY, Map.of(2L, FOR_EMPTY, 3L, FOR_EMPTY), Set.of(1L)));
     }
 
     @Test
-    void shouldCountAllVotesOfAFirstInstallation() {
-        Map<Long, Vote> votes = Map.of(1L, FOR_EMPTY, 2L, FOR_EMPTY, 3L, FOR_EMPTY);
-
-        assertEquals(votes, countable(votes, FOR_EMPTY, Set.of()));
+    void shouldSupportAnEmptyServerInAFirstInstallation() {
+        assertTrue(isSafe(FOR_EMPTY, Map.of(1L, FOR_EMPTY, 2L, FOR_EMPTY, 3L, FOR_EMPTY), Set.of()));
     }
 
     @Test
-    void shouldCompleteAMajorityOnlyForTheNewestData() {
+    void shouldSupportOnlyTheNewestData() {
         // Given
-        Vote newer = new Vote(1, 8, 1, 1, ServerState.LEADING);
+        Vote newer = new Vote(1, 8, 1, 1);
         Vote older = new Vote(2, 7, 1, 1);
-        Map<Long, Vote> votes = Map.of(1L, newer, 2L, older, 3L, older);
+        Map<Long, Vote> heard = Map.of(1L, newer, 2L, older, 3L, FOR_EMPTY);
 
         // Then
-        assertEquals(Map.of(1L, newer), countable(votes, older, Set.of()));
-        assertEquals(votes, countable(votes, newer, Set.of()));
+        assertFalse(isSafe(older, heard, Set.of()));
+        assertTrue(isSafe(newer, heard, Set.of()));
     }
 
     @Test
-    void shouldJoinAWorkingEnsembleWhileAServerIsSilent() {
+    void shouldCountTheServersOfAWorkingEnsemble() {
         // Given
         Vote leading = new Vote(1, 8, 1, 1, ServerState.LEADING);
         Vote following = new Vote(1, 8, 1, 1, ServerState.FOLLOWING);
-        Map<Long, Vote> votes = Map.of(1L, leading, 2L, following, 3L, following);
 
         // Then
-        assertEquals(votes, countable(votes, leading, Set.of(4L, 5L)));
+        assertEquals(
+                Map.of(1L, leading, 2L, following),
+                ofDecidedServers(Map.of(1L, leading, 2L, following, 3L, FOR_EMPTY)));
     }
 }

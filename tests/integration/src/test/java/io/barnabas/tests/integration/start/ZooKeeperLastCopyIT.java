@@ -71,7 +71,9 @@ class ZooKeeperLastCopyIT {
         startWithoutFirstServer();
         startAndAwait(1);
 
-        // Then
+        // Then server 2 never had a majority. With one, it would erase the write only if the votes crossed in a rare
+        // order.
+        assertFalse(ensemble.process(2).said("LEADING - LEADER ELECTION TOOK"), ensemble::transcript);
         assertKept();
     }
 
