@@ -18,6 +18,7 @@ public final class BatchRewriter implements AutoCloseable {
     private final int maxSize;
     private final OutputStream records;
     private final RecordCursor cursor;
+    private boolean isCompressorClosed;
 
     /** Thrown when the new batch would exceed the limit. */
     public static final class BatchTooLargeException extends RuntimeException {
@@ -45,7 +46,13 @@ public final class BatchRewriter implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        this.cursor = source.isCompressed() ? RecordCursor.copying(source, buffers, records) : source.cursor(buffers);
+        try {
+            this.cursor =
+                    source.isCompressed() ? RecordCursor.copying(source, buffers, records) : source.cursor(buffers);
+        } catch (RuntimeException e) {
+            freeCompressor();
+            throw e;
+        }
     }
 
     /** The cursor over the source's records. Moving it may throw {@link BatchTooLargeException}. */
@@ -63,6 +70,7 @@ public final class BatchRewriter implements AutoCloseable {
             if (!source.isCompressed()) {
                 copyPayload();
             }
+            isCompressorClosed = true;
             records.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -87,10 +95,23 @@ public final class BatchRewriter implements AutoCloseable {
         }
     }
 
-    /** Frees what decompression held; the new batch stays valid. */
+    /** Frees what the codecs hold; the new batch stays valid. */
     @Override
     public void close() {
+        freeCompressor();
         cursor.close();
+    }
+
+    /** Closes the compressor if {@link #finish} has not. That of zstd has megabytes of native memory, which no garbage collection frees. */
+    private void freeCompressor() {
+        if (!isCompressorClosed) {
+            isCompressorClosed = true;
+            try {
+                records.close();
+            } catch (IOException | BatchTooLargeException ignored) {
+                // It is closed all the same, and nobody reads its output.
+            }
+        }
     }
 
     private final class LimitedOutput extends OutputStream {

@@ -9,7 +9,7 @@ import java.util.List;
  */
 public final class UpConverter {
     /** The largest unpacked message, as a multiple of the largest batch. */
-    private static final int MAX_EXPANSION = 16;
+    public static final int MAX_EXPANSION = 16;
 
     private final RecordBatch first;
     private final RecordBatchBuilder builder;
@@ -40,7 +40,15 @@ public final class UpConverter {
             MemoryRecords messages, Compression target, int maxSize, BufferSupplier buffers) {
         RecordBatch first = messages.firstBatch();
         Compression compression = target == null ? Compression.of(first.compressionType()) : target;
-        return new UpConverter(first, compression, maxSize, buffers).convert(messages);
+        UpConverter converter = new UpConverter(first, compression, maxSize, buffers);
+        try {
+            return converter.convert(messages);
+        } catch (RuntimeException e) {
+            // This closes the compressor. That of zstd has megabytes of native memory, which no garbage collection
+            // frees.
+            converter.builder.build();
+            throw e;
+        }
     }
 
     /**

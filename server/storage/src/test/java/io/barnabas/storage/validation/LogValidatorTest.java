@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogValidatorTest {
     private static final long NOW = 1_700_000_000_000L;
@@ -99,6 +101,39 @@ class LogValidatorTest {
                 validator.validate(records, withMaxSize(1_000_000, Compression.NONE), AppendOrigin.CLIENT, NOW);
         assertTrue(result.rewritten());
         assertEquals(CompressionType.NONE, result.batch().compressionType());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFreeTheNativeMemoryOfACompressorWhenItRefusesABatch(boolean isOldFormat) {
+        // Given records without keys, which a compacted topic refuses at their end. In the old format they outgrow the
+        // limit halfway.
+        var config = new ValidationConfig(
+                50_000, Compression.of(CompressionType.ZSTD), TimestampType.CREATE_TIME, Long.MAX_VALUE, 0, true);
+        byte[] value = new byte[150_000];
+        if (isOldFormat) {
+            new Random(1).nextBytes(value);
+        }
+        MemoryRecords records = new RecordBatchBuilder(Compression.of(CompressionType.LZ4))
+                .append(NOW, null, value)
+                .build();
+        if (isOldFormat) {
+            var messages =
+                    new LegacyBatchBuilder(RecordBatch.MAGIC_VALUE_V1, Compression.NONE, TimestampType.CREATE_TIME);
+            records.firstBatch().forEach(messages::append);
+            records = messages.build();
+        }
+        var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        long beforeBytes = system.getCommittedVirtualMemorySize();
+
+        // When each compressor reserves over 3 MB
+        for (int i = 0; i < 600; i++) {
+            expect(isOldFormat ? Errors.MESSAGE_TOO_LARGE : Errors.INVALID_RECORD, records, config);
+        }
+
+        // Then
+        long grownBytes = system.getCommittedVirtualMemorySize() - beforeBytes;
+        assertTrue(grownBytes < 1_000_000_000, () -> "the process has grown by " + grownBytes + " bytes");
     }
 
     @Test
