@@ -25,18 +25,21 @@ import java.util.Iterator;
  * transaction markers do not exist there and are left out. For one read.
  */
 final class DownConverter {
-    /**
-     * The largest batch that is converted without measuring it, in bytes. Larger batches are measured first. Smaller ones cannot exceed
-     * {@link #MAX_UNPACKED}: gzip packs 1032 to 1 at best.
-     */
-    private static final int UNMEASURED_BATCH = 64 * 1024;
-
     private static final int MAX_UNPACKED = 64 * 1024 * 1024;
+
+    // Up to these sizes, a conversion takes so little heap that many threads may convert at once. A record's limit is
+    // lower, because each
+    // header of two bytes becomes objects of about 80.
+    private static final int MAX_USUAL_BATCH_BYTES = 2 * 1024 * 1024;
+    private static final int MAX_USUAL_RECORD_BYTES = 64 * 1024;
+
+    /** The lock for all larger conversions. One of them can take a quarter of the heap, which all brokers of the process share. */
+    private static final Object LARGE = new Object();
 
     private final byte magic;
     private final long firstOffset;
     private final int maxBytes;
-    private final BufferSupplier buffers = BufferSupplier.NO_CACHING;
+    private final BufferSupplier buffers = new BufferSupplier(3);
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private int convertedRecords;
 
@@ -58,6 +61,15 @@ final class DownConverter {
      *     takes too much memory, or CORRUPT_MESSAGE
      */
     MemoryRecords convert(Records records) throws IOException {
+        if (records.sizeInBytes() <= MAX_USUAL_BATCH_BYTES) {
+            return convertBatches(records);
+        }
+        synchronized (LARGE) {
+            return convertBatches(records);
+        }
+    }
+
+    private MemoryRecords convertBatches(Records records) throws IOException {
         try {
             if (records instanceof FileRecords file) {
                 FileBatchCursor batches = file.batches(0);
@@ -102,7 +114,16 @@ final class DownConverter {
             throw new ApiException(
                     Errors.UNSUPPORTED_COMPRESSION_TYPE, "Consumers of this version cannot read zstd records");
         }
-        throwIfTooLarge(batch);
+        if (isUsual(batch)) {
+            rewrite(batch);
+        } else {
+            synchronized (LARGE) {
+                rewrite(batch);
+            }
+        }
+    }
+
+    private void rewrite(RecordBatch batch) {
         LegacyBatchBuilder builder =
                 new LegacyBatchBuilder(magic, Compression.of(batch.compressionType()), batch.timestampType());
         Iterator<Record> records = batch.iterator(buffers);
@@ -123,25 +144,28 @@ final class DownConverter {
     }
 
     /**
-     * Refuses a batch whose decompressed size exceeds the limit. The conversion holds a whole record in memory, so it must refuse a batch
-     * that decompresses to gigabytes.
+     * Measures a batch without keeping its records, and returns whether its conversion takes little heap.
+     *
+     * @throws ApiException MESSAGE_TOO_LARGE if it unpacks to more than the limit. The conversion holds a whole record in memory, so it must
+     *     refuse a batch that decompresses to gigabytes
      */
-    private void throwIfTooLarge(RecordBatch batch) {
-        if (!batch.isCompressed()
-                || batch.magic() < RecordBatch.MAGIC_VALUE_V2
-                || batch.sizeInBytes() <= UNMEASURED_BATCH) {
-            return;
+    private boolean isUsual(RecordBatch batch) {
+        if (batch.magic() < RecordBatch.MAGIC_VALUE_V2) {
+            return !batch.isCompressed();
         }
         long unpacked = 0;
+        int largestRecord = 0;
         try (RecordCursor cursor = batch.cursor(buffers)) {
             while (unpacked <= MAX_UNPACKED && cursor.next()) {
                 unpacked += cursor.sizeInBytes();
+                largestRecord = Math.max(largestRecord, cursor.sizeInBytes());
             }
         }
-        if (unpacked > MAX_UNPACKED) {
+        if (unpacked > MAX_UNPACKED && batch.isCompressed()) {
             throw new ApiException(
                     Errors.MESSAGE_TOO_LARGE,
                     "The batch at offset " + batch.baseOffset() + " unpacks to more than " + MAX_UNPACKED + " bytes");
         }
+        return unpacked <= MAX_USUAL_BATCH_BYTES && largestRecord <= MAX_USUAL_RECORD_BYTES;
     }
 }
