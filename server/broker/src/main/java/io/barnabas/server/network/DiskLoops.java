@@ -1,5 +1,7 @@
 package io.barnabas.server.network;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Loop;
@@ -18,7 +20,10 @@ import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.nio.channels.NotYetConnectedException;
 import java.nio.channels.SocketChannel;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +52,8 @@ public final class DiskLoops extends MultiThreadIoEventLoopGroup {
     private static final class Member {
         private final EventLoop loop;
         private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
+        /** The number of its connections by the listener that has accepted them. */
+        private final Map<Object, Integer> ofListeners = new ConcurrentHashMap<>();
         /** The waiting tasks that any loop may run. */
         private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
@@ -110,12 +117,25 @@ public final class DiskLoops extends MultiThreadIoEventLoopGroup {
         return usable.get(Math.floorMod(turns.getAndIncrement(), usable.size()));
     }
 
+    /**
+     * Gives a connection to the loop that has the fewest of its listener, and then the fewest in all. Taking the loops in turn would spread
+     * them unevenly, because clients also open short connections. Listeners count separately, so that the few busy connections of other
+     * brokers get different loops however many idle clients there are.
+     */
     @Override
     @SuppressWarnings("deprecation") // ServerBootstrap still calls it.
     public ChannelFuture register(Channel channel) {
-        Member member = nextMember();
+        Object listener = requireNonNullElse(channel.parent(), this);
+        Member member = Collections.min(
+                inUse,
+                Comparator.comparingInt((Member each) -> each.ofListeners.getOrDefault(listener, 0))
+                        .thenComparingInt(each -> each.channels.size()));
         member.channels.add(channel);
-        channel.closeFuture().addListener(closed -> member.channels.remove(channel));
+        member.ofListeners.merge(listener, 1, Integer::sum);
+        channel.closeFuture().addListener(closed -> {
+            member.channels.remove(channel);
+            member.ofListeners.computeIfPresent(listener, (same, count) -> count == 1 ? null : count - 1);
+        });
         return member.loop.register(channel);
     }
 

@@ -13,13 +13,17 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +32,40 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DiskLoopsTest {
     static Stream<NetworkTransport> transports() {
         return Stream.of(NetworkTransport.nio(), NetworkTransport.best());
+    }
+
+    @Test
+    void shouldGiveAConnectionToTheLoopWithTheFewestOfItsListener() throws Exception {
+        NetworkTransport transport = NetworkTransport.nio();
+        DiskLoops loops = new DiskLoops(2, "loop", transport.io(), transport.io(), spare -> {});
+        Channel ofClients = new NioServerSocketChannel();
+        Channel ofBrokers = new NioServerSocketChannel();
+        try {
+            // When a short connection comes between two that stay
+            Channel first = accept(loops, ofClients);
+            accept(loops, ofClients).close().sync();
+            Channel second = accept(loops, ofClients);
+
+            // Then
+            assertNotSame(first.eventLoop(), second.eventLoop());
+
+            // When the loop of a broker's connection has no more connections than the other one
+            Channel firstBroker = accept(loops, ofBrokers);
+            first.close().sync();
+
+            // Then
+            assertNotSame(firstBroker.eventLoop(), accept(loops, ofBrokers).eventLoop());
+        } finally {
+            ofClients.unsafe().closeForcibly();
+            ofBrokers.unsafe().closeForcibly();
+            loops.close(5_000);
+        }
+    }
+
+    private static Channel accept(DiskLoops loops, Channel listener) throws Exception {
+        return loops.register(new NioSocketChannel(listener, SocketChannel.open()))
+                .sync()
+                .channel();
     }
 
     @ParameterizedTest
