@@ -50,6 +50,8 @@ public final class MessageReader {
     private long heapBytes = HEAP_PER_ELEMENT;
     private int heapPerElement = HEAP_PER_ELEMENT;
     private long maxHeapBytes = Long.MAX_VALUE;
+    private long largeHeapBytes = Long.MAX_VALUE;
+    private Runnable beforeLargeHeap;
 
     /**
      * Reads like {@link #MessageReader(ByteBuf)}, but refuses a message with more than {@code maxElements} structs and strings in
@@ -90,6 +92,12 @@ public final class MessageReader {
         maxHeapBytes = maxBytes;
     }
 
+    /** Calls the listener once, when {@link #heapBytes} is about to exceed this many bytes. */
+    public void beforeHeapExceeds(long bytes, Runnable listener) {
+        largeHeapBytes = bytes;
+        beforeLargeHeap = listener;
+    }
+
     /** Sets the heap that each array element adds to {@link #heapBytes}. Numbers count half. */
     public void setHeapPerElement(int bytes) {
         heapPerElement = bytes;
@@ -106,6 +114,10 @@ public final class MessageReader {
             throw new SchemaException("The message needs more than the " + maxHeapBytes
                     + " bytes of heap that one request may have, at " + field
                     + ". Name fewer topics or partitions in one request, or give the broker more heap");
+        }
+        if (heapBytes > largeHeapBytes) {
+            largeHeapBytes = Long.MAX_VALUE;
+            beforeLargeHeap.run();
         }
     }
 

@@ -46,6 +46,8 @@ final class RequestDispatcher {
     private static final int UNAUTHORIZED_SHARES = 8;
     /** Up to this size, a request has the same limits whoever sends it, and however full the heap is. */
     private static final int ORDINARY_FRAME_BYTES = 100_000;
+    /** The divisor of a request's heap limit that gives the heap from which it is a {@link LargeRead}. */
+    private static final int LARGE_READ_SHARES = 32;
     /** The heap of a user for each byte of the largest request. */
     private static final int HEAP_PER_REQUEST_BYTE = 8;
 
@@ -204,7 +206,14 @@ final class RequestDispatcher {
         MessageReader reader = reader(handler, frame, unauthorized);
         RequestHeader header = RequestHeader.read(reader);
         int bodyBytes = reader.remaining();
-        message.read(reader, header.apiVersion());
+        if (bytes <= ORDINARY_FRAME_BYTES) {
+            message.read(reader, header.apiVersion());
+        } else {
+            try (LargeRead large = new LargeRead()) {
+                reader.beforeHeapExceeds(heap.maxShare() / LARGE_READ_SHARES, large::awaitTurn);
+                message.read(reader, header.apiVersion());
+            }
+        }
         // A request with a larger response than that is served alone.
         long heapBytes = Math.min(
                 reader.heapBytes() + handler.responseHeapBytes(message),
