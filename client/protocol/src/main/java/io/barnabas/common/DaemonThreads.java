@@ -1,9 +1,6 @@
 package io.barnabas.common;
 
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** Creates named daemon threads and pools of them. */
 public final class DaemonThreads {
@@ -22,15 +19,7 @@ public final class DaemonThreads {
      *
      * @param maxWaiting the size of its queue. Further tasks get a {@link java.util.concurrent.RejectedExecutionException}
      */
-    public static ThreadPoolExecutor pool(String name, int maxThreads, int maxWaiting, long idleSeconds) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                maxThreads,
-                maxThreads,
-                idleSeconds,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(maxWaiting),
-                named(name));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+    public static MeasuredPool pool(String name, int maxThreads, int maxWaiting, long idleSeconds) {
+        return new MeasuredPool(named(name), maxThreads, maxWaiting, idleSeconds, System::nanoTime);
     }
 }

@@ -1,11 +1,16 @@
 package io.barnabas.server;
 
 import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.Failures;
 import io.barnabas.common.GuardedScheduler;
+import io.barnabas.common.MeasuredPool;
+import io.barnabas.common.SharedThread;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.server.replica.hosted.ValidationPool;
 import io.barnabas.server.threads.BrokerExecutors;
+import io.barnabas.server.threads.ThreadCounts;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -39,7 +44,8 @@ final class BackgroundThreads {
     private final ScheduledThreadPoolExecutor coordinatorTimers = eventLoop("group-coordinator-timer");
     private final ScheduledThreadPoolExecutor groupLoader = named("group-metadata-manager-0");
     private final ScheduledThreadPoolExecutor transactionLoader = named("transaction-log-manager-0");
-    private final ScheduledThreadPoolExecutor conversions = named("fetch-down-conversion");
+    private final MeasuredPool conversions = pool("fetch-down-conversion", 1);
+    private final MeasuredPool validators = pool("record-validator", 1);
     private final ScheduledThreadPoolExecutor balancer = named("balancer");
     private final ScheduledThreadPoolExecutor tier = eventLoop("tiered-storage");
     private final ScheduledThreadPoolExecutor logRewriter = named("log-rewriter");
@@ -47,9 +53,9 @@ final class BackgroundThreads {
      * The threads that compute group assignments. There are two, so that one large group or slow expression does not hold up all others.
      */
     private final ScheduledThreadPoolExecutor assignors = new GuardedScheduler("group-assignor", 2);
-    /** The threads that decompress records. There are at least two, because each user gets one. */
-    private final ScheduledThreadPoolExecutor unpackers = new GuardedScheduler(
-            "record-unpacker", Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
+    /** The threads for batches beyond their budget. There are at least two, because each user gets one. */
+    private final MeasuredPool unpackers =
+            pool("record-unpacker", Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
 
     private final List<ExecutorService> slowWork = new CopyOnWriteArrayList<>();
 
@@ -61,6 +67,31 @@ final class BackgroundThreads {
     /** An executor with one thread. The caller must stop it. */
     static ScheduledThreadPoolExecutor named(String name) {
         return new GuardedScheduler(name, 1);
+    }
+
+    /** A pool for the work of requests. Its queue needs no limit, because the memory of the waiting requests has one. */
+    private static MeasuredPool pool(String name, int threads) {
+        return new MeasuredPool(SharedThread.named(name), threads, Integer.MAX_VALUE, IDLE_S, System::nanoTime);
+    }
+
+    private static Executor guarded(Executor pool) {
+        return task -> pool.execute(Failures.guarded(task));
+    }
+
+    /** Lets the pools grow with the machine. Call it once, when the settings that are stored in ZooKeeper are known. */
+    void widen(ThreadCounts counts) {
+        widen(conversions, counts.network());
+        widen(validators, counts.validators());
+    }
+
+    private static void widen(MeasuredPool pool, int threads) {
+        pool.setMaximumPoolSize(threads);
+        pool.setCorePoolSize(threads);
+    }
+
+    /** The pools that do work which Apache Kafka's request handler threads would do. */
+    List<MeasuredPool> ofRequests() {
+        return List.of(validators, unpackers, conversions);
     }
 
     /** An executor with one thread that must not block. */
@@ -85,9 +116,11 @@ final class BackgroundThreads {
                 coordinatorTimers,
                 groupLoader,
                 transactionLoader,
-                conversions,
+                guarded(conversions),
                 this::newSlowWork,
-                unpackers,
+                new BrokerExecutors.Validators(
+                        guarded(validators), validators.getMaximumPoolSize(), ValidationPool.MIN_COST_NS),
+                guarded(unpackers),
                 assignors,
                 balancer,
                 tier,
@@ -137,6 +170,7 @@ final class BackgroundThreads {
                 groupLoader,
                 transactionLoader,
                 conversions,
+                validators,
                 unpackers,
                 assignors,
                 balancer,

@@ -55,6 +55,7 @@ import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.handler.RequestObserver;
 import io.barnabas.server.handler.config.ConfigAlteration;
+import io.barnabas.server.handler.records.ProduceHandler;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
@@ -66,6 +67,7 @@ import io.barnabas.server.quota.StoredClientQuotas;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.ReplicaManagerConfig;
 import io.barnabas.server.replica.ReplicaPeers;
+import io.barnabas.server.replica.hosted.ValidationPool;
 import io.barnabas.server.replica.waiting.RequestTimer;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.log.DiskState;
@@ -102,6 +104,7 @@ public final class Broker {
     private final CommonHeap heap = CommonHeap.of(HeapBudget.sharedBytes());
     private final LeaderFetchers fetchers;
     private final ReplicaManager replicaManager;
+    private final ProduceHandler.Unpacking unpacking;
     private final ControllerFinder controllerFinder;
     private final RelayedLinks controllerLinks;
     private final LinkToController linkToController;
@@ -155,6 +158,7 @@ public final class Broker {
         this.linkToController = linkToController(protocol);
         this.transactionVerifier = transactionVerifier(protocol);
         this.replicaManager = replicaManager(protocol);
+        this.unpacking = CoreHandlers.unpacking(executors, replicaManager, ports.time());
         ports.coordination().addSessionListener(new SessionListener() {
             @Override
             public void onRegistrationEnded(long brokerEpoch) {
@@ -316,7 +320,15 @@ public final class Broker {
                 ports.plugins().brokerConfigPolicy(dynamicConfig::current),
                 features.collect(Feature::configChecks));
         all.addAll(CoreHandlers.of(
-                brokerId, clusterId, services, ports.executors(), checks, sessions, ports.schemaIds(), localBroker));
+                brokerId,
+                clusterId,
+                services,
+                ports.executors(),
+                checks,
+                sessions,
+                ports.schemaIds(),
+                unpacking,
+                localBroker));
         return all;
     }
 
@@ -575,6 +587,10 @@ public final class Broker {
     /** Stops replicating from leaders. */
     public void stopFetchers() {
         fetchers.close();
+    }
+
+    ValidationPool validation() {
+        return unpacking.withinBudget();
     }
 
     BrokerFeatures features() {

@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.common.Time;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerSecrets;
@@ -40,6 +41,7 @@ import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.hosted.UnpackingQueue;
+import io.barnabas.server.replica.hosted.ValidationPool;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.validation.SchemaIds;
 import java.util.ArrayList;
@@ -57,6 +59,7 @@ public final class CoreHandlers {
      * @param configChecks may veto changes of settings
      * @param sessions the fetch sessions
      * @param schemaIds the ids that a schema registry knows
+     * @param unpacking see {@link #unpacking}
      * @param localBroker carries out the orders of another broker's controller
      */
     public static List<RequestHandler<?>> of(
@@ -67,8 +70,10 @@ public final class CoreHandlers {
             ConfigAlteration.Checks configChecks,
             FetchSessions sessions,
             SchemaIds schemaIds,
+            ProduceHandler.Unpacking unpacking,
             LocalBroker localBroker) {
-        List<RequestHandler<?>> handlers = new ArrayList<>(partitions(services, executors, sessions, schemaIds));
+        List<RequestHandler<?>> handlers =
+                new ArrayList<>(partitions(services, executors, sessions, schemaIds, unpacking));
         handlers.addAll(cluster(clusterId, services));
         handlers.addAll(configs(brokerId, services, executors.slowWork(), configChecks));
         handlers.addAll(security(services));
@@ -78,11 +83,24 @@ public final class CoreHandlers {
         return handlers;
     }
 
+    /** Creates the queues for the work of codecs. */
+    public static ProduceHandler.Unpacking unpacking(BrokerExecutors executors, ReplicaManager replicas, Time time) {
+        BrokerExecutors.Validators validators = executors.validators();
+        return new ProduceHandler.Unpacking(
+                new ValidationPool(
+                        validators.threads(), validators.count(), validators.minCostNs(), replicas::logOrNull),
+                new UnpackingQueue(executors.unpackers(), 1),
+                time);
+    }
+
     private static List<RequestHandler<?>> partitions(
-            ApiServices services, BrokerExecutors executors, FetchSessions sessions, SchemaIds schemaIds) {
+            ApiServices services,
+            BrokerExecutors executors,
+            FetchSessions sessions,
+            SchemaIds schemaIds,
+            ProduceHandler.Unpacking unpacking) {
         ReplicaManager replicas = services.replicaManager();
         KafkaConfig config = services.config();
-        UnpackingQueue unpacking = new UnpackingQueue(executors.unpackers());
         return List.of(
                 new ProduceHandler(
                         replicas,
@@ -92,7 +110,7 @@ public final class CoreHandlers {
                         BrokerFeatures.producers(config),
                         unpacking),
                 new FetchHandler(replicas, sessions, config.fetch().fetchMaxBytes(), executors.conversions()),
-                new ListOffsetsHandler(replicas, unpacking),
+                new ListOffsetsHandler(replicas, unpacking.beyondBudget()),
                 new DeleteRecordsHandler(replicas),
                 new OffsetForLeaderEpochHandler(replicas),
                 new DescribeLogDirsHandler(replicas),

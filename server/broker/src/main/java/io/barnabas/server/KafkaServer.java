@@ -35,6 +35,7 @@ import io.barnabas.server.schema.SchemaRegistry;
 import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.threads.BrokerExecutors;
+import io.barnabas.server.threads.ThreadCounts;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.DiskWatch;
@@ -178,6 +179,7 @@ public final class KafkaServer {
             id = "[KafkaServer id=" + brokerId + "] ";
             brokerConfigs = BrokerCoordination.withStoredOverrides(config, brokerId, coordination.configStore());
             config = brokerConfigs.effective();
+            threads.widen(ThreadCounts.of(config));
             if (!config.get(BarnabasConfigs.AUDIT_LOG_DIR).isEmpty()) {
                 auditor = BrokerAuditor.open(
                         config, brokerId, BackgroundThreads.named("audit-log"), time, monitoring.metrics());
@@ -192,10 +194,7 @@ public final class KafkaServer {
             socketServer.throwIfNotBindable();
             coordination.throwIfIdIsTaken(brokerId, Listeners.advertised(config, unbound -> 0));
             monitoring.start(
-                    view(brokerId, clusterId, listeners.security(), overrides),
-                    clusterId,
-                    socketServer,
-                    threads.scheduler());
+                    view(brokerId, clusterId, listeners.security(), overrides), clusterId, socketServer, threads);
             loadLogs(overrides);
             awaitZooKeeper();
             if (!stopRequested.isDone()) {
@@ -340,6 +339,7 @@ public final class KafkaServer {
         BrokerSecurity security = listeners.security();
         links = new NettyBrokerLinks(
                 brokerId,
+                ThreadCounts.of(config).eventLoops(),
                 CONNECT_TIMEOUT_MS,
                 coordination::suspect,
                 time,

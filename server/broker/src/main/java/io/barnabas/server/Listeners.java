@@ -8,6 +8,7 @@ import io.barnabas.server.network.listener.ListenerEndpoint;
 import io.barnabas.server.network.listener.SocketServerConfig;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.security.listener.ListenerSecurity;
+import io.barnabas.server.threads.ThreadCounts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ final class Listeners {
         return new SocketServerConfig(
                 brokerId,
                 endpoints(config, security.listeners(config)),
-                networkThreads(config.get(NetworkConfigs.NUM_NETWORK_THREADS)),
+                ThreadCounts.of(config).network(),
                 new SocketServerConfig.SocketOptions(
                         config.get(NetworkConfigs.SOCKET_SEND_BUFFER_BYTES),
                         config.get(NetworkConfigs.SOCKET_RECEIVE_BUFFER_BYTES),
@@ -44,14 +45,6 @@ final class Listeners {
                 .map(listener -> new ListenerEndpoint(
                         listener.name(), protections.get(listener.name()), listener.host(), listener.port()))
                 .toList();
-    }
-
-    /**
-     * Returns the number of network threads: half the processors, or fewer if the setting says so. The other half serves followers, clients
-     * and the disk. More threads only pass work to each other: three on two processors cost 30 % more CPU time than one.
-     */
-    private static int networkThreads(int limit) {
-        return Math.max(1, Math.min(limit, Runtime.getRuntime().availableProcessors() / 2));
     }
 
     static SocketServerConfig.ConnectionLimits connectionLimits(KafkaConfig config) {

@@ -19,10 +19,12 @@ import io.barnabas.server.request.RequestMetrics;
 import io.barnabas.server.request.SlowRequest;
 import io.barnabas.server.request.SlowRequestLogger;
 import io.barnabas.storage.space.FileDescriptors;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
 /** Exposes the broker's metrics, if the configuration enables a reader or something uses JMX. */
@@ -108,11 +110,12 @@ final class Monitoring {
     }
 
     /** Starts the built-in readers on the scheduler. Call it before the logs load, so that probes and operators can watch the load. */
-    void start(BrokerView broker, String clusterId, SocketServer sockets, ScheduledExecutorService scheduler) {
+    void start(BrokerView broker, String clusterId, SocketServer sockets, BackgroundThreads threads) {
+        ScheduledExecutorService scheduler = threads.scheduler();
         boolean wantsHttp = !broker.config().get(BarnabasConfigs.HTTP_LISTENER).isEmpty();
         boolean wantsJmx = mayUseJmx && JmxReporter.isWanted();
         scheduler.execute(() -> {
-            register = () -> register(broker, clusterId, sockets, scheduler);
+            register = () -> register(broker, clusterId, sockets, threads);
             if (hasReader || wantsHttp) {
                 onReader();
             }
@@ -151,11 +154,14 @@ final class Monitoring {
     }
 
     /** Registers the values that are only calculated for a reader, and updates all values from then on. */
-    private void register(BrokerView view, String clusterId, SocketServer sockets, ScheduledExecutorService scheduler) {
+    private void register(BrokerView view, String clusterId, SocketServer sockets, BackgroundThreads threads) {
         Broker broker = view.broker();
         server.register(view.brokerId(), clusterId, startTimeMs, broker.replicaManager()::forEachPartition);
         requests.registerAll();
-        sockets.metrics().register(metrics);
+        List<LongSupplier> poolsBusyNs = new ArrayList<>(sockets.pluginsBusyNs());
+        threads.ofRequests().forEach(pool -> poolsBusyNs.add(pool::busyNs));
+        view.logDirs().forEach(dir -> poolsBusyNs.add(dir::writersBusyNs));
+        sockets.metrics().register(metrics, poolsBusyNs, broker.validation()::waiting);
         FileDescriptors.PROCESS.register(metrics);
         QuotaMetrics quotas = new QuotaMetrics(metrics, broker.handlers().quotas());
         metrics.catchUp(TimeUnit.MILLISECONDS.toSeconds(Time.SYSTEM.milliseconds() - startTimeMs) / Meter.TICK_S);
@@ -170,7 +176,7 @@ final class Monitoring {
             feeds.requestRefresh();
             serveAgents();
         };
-        scheduler.scheduleAtFixedRate(tick, Meter.TICK_S, Meter.TICK_S, TimeUnit.SECONDS);
+        threads.scheduler().scheduleAtFixedRate(tick, Meter.TICK_S, Meter.TICK_S, TimeUnit.SECONDS);
     }
 
     /** Reports that the broker has begun to load its logs. */

@@ -16,6 +16,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.internal.PlatformDependent;
 
 /**
  * Selects Netty's transport: native epoll if it can be loaded, otherwise the JDK's selector.
@@ -31,8 +32,11 @@ public record NetworkTransport(
         Class<? extends ServerChannel> serverChannel,
         Class<? extends Channel> clientChannel) {
     private static final int PAGE_BYTES = 8 * 1024;
-    /** Chunks of 2 MiB: the unit in which memory is taken from the system, at least one per network thread. */
+    /** Chunks of 2 MiB: the unit in which memory is taken from the system, at least one per arena. */
     private static final int CHUNK_ORDER = 8;
+
+    private static final int MIN_ARENAS = 3;
+    private static final long BYTES_PER_ARENA = 128L * 1024 * 1024;
 
     private static final int SMALL_CACHE_SIZE = 64;
     private static final int NORMAL_CACHE_SIZE = 8;
@@ -76,12 +80,17 @@ public record NetworkTransport(
     public static ByteBufAllocator newAllocator(int networkThreads) {
         return new PooledByteBufAllocator(
                 true,
-                networkThreads,
-                networkThreads,
+                arenas(networkThreads, Runtime.getRuntime().maxMemory()),
+                arenas(networkThreads, PlatformDependent.maxDirectMemory()),
                 PAGE_BYTES,
                 CHUNK_ORDER,
                 SMALL_CACHE_SIZE,
                 NORMAL_CACHE_SIZE,
                 false);
+    }
+
+    /** Each arena keeps a chunk that no limit counts. So threads share arenas if there are many of them, and little memory. */
+    private static int arenas(int threads, long memoryBytes) {
+        return (int) Math.min(threads, Math.max(MIN_ARENAS, memoryBytes / BYTES_PER_ARENA));
     }
 }

@@ -10,7 +10,6 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
-import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.PrivateHandler;
@@ -26,10 +25,9 @@ public final class ClientsFeature implements Feature {
     private final Metrics metrics;
 
     public ClientsFeature(FeatureContext context) {
+        // There are as many network threads as validators, or one fewer.
         tracker = new ClientTracker(
-                context.config().get(NetworkConfigs.NUM_NETWORK_THREADS),
-                context.metadataCache()::image,
-                context.time());
+                context.executors().validators().count(), context.metadataCache()::image, context.time());
         metrics = context.metrics();
     }
 

@@ -25,7 +25,8 @@ public final class DynamicBrokerConfig {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.server.DynamicBrokerConfig");
 
     /** The keys that are read when a broker starts. A change takes effect at the next start. */
-    private static final Set<String> AT_START = Set.of("num.network.threads", "num.recovery.threads.per.data.dir");
+    private static final Set<String> AT_START =
+            Set.of("num.network.threads", "num.io.threads", "num.recovery.threads.per.data.dir");
 
     private final ConfigEntity ofAll = ConfigEntity.defaultBroker();
     private final ConfigEntity ofBroker;

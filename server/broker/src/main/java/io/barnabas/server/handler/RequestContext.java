@@ -138,6 +138,20 @@ public interface RequestContext extends AuthorizableRequest {
     /** Like {@link #tryWaitForDisk}, but refuses earlier, because a hostile client can cause this wait at will. */
     boolean tryWaitForUnpacking();
 
+    /**
+     * Holds back the connection's next request, even if the handler allows pipelining, so that another thread can work on this one first.
+     * Only {@link RequestHandler#handle} may call it. {@link #resume} must follow.
+     *
+     * @return false if too many bytes of requests wait already. The handler must then do the work itself
+     */
+    boolean tryPause();
+
+    /**
+     * Runs the rest of the handler on the {@link #executor}, and then lets the connection go on. If the broker has begun to stop meanwhile,
+     * it closes the connection instead.
+     */
+    void resume(Runnable rest);
+
     /** Stores the client's name and version (ApiVersions from version 3 on). */
     void onClientInformation(ClientInformation information);
 

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The next request begins ({@link #canBegin}) when
  * <ul>
- *   <li>the one before is ended, or is pipelined and its {@code handle} has returned,
+ *   <li>the one before is ended, or is pipelined, its {@code handle} has returned, and it does not pause the connection,
  *   <li>fewer than {@link #MAX_IN_FLIGHT} responses are outstanding,
  *   <li>the client is within its quotas, or has waited long enough,
  *   <li>the client takes its responses: what is written and not yet sent is below the channel's water mark,
@@ -258,7 +258,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
                 quotas,
                 callbackAccounts == null ? request.storedAccounts(quotas) : callbackAccounts.known(request),
                 services.time());
-        exclusive = holdsBackNext(request) ? request : null;
+        exclusive = request.holdsBackNext() ? request : null;
     }
 
     /** Registers a request that waits for a plugin's thread. The next one waits at least until its handler has returned. */
@@ -272,7 +272,19 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
     void onHandledElsewhere(InFlightRequest request) {
         assert channel.eventLoop().inEventLoop();
         request.onHandled();
-        if (!request.isEnded() && !holdsBackNext(request)) {
+        maybePipeline(request);
+    }
+
+    /** Holds back the next request, because the handler of this one has passed its work to another thread. */
+    void onPaused(InFlightRequest request) {
+        assert channel.eventLoop().inEventLoop();
+        exclusive = request;
+    }
+
+    /** Begins the next request if this one has held it back, and no longer needs to. An ended request does that in {@link #onEnded}. */
+    void maybePipeline(InFlightRequest request) {
+        assert channel.eventLoop().inEventLoop();
+        if (!request.isEnded() && !request.holdsBackNext()) {
             exclusive = null;
             resumeRequests();
         }
@@ -283,10 +295,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         metrics.onReceived();
         receiveAllocator.onRequest();
         timer.begin(request);
-    }
-
-    private static boolean holdsBackNext(InFlightRequest request) {
-        return !request.handler().pipelined(request.request()) || request.isDelaying();
     }
 
     CallbackAccounts callbackAccounts(Supplier<CallbackAccounts> first) {

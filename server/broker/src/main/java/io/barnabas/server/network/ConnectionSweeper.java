@@ -48,6 +48,11 @@ final class ConnectionSweeper implements Runnable {
         return muted;
     }
 
+    /** Whether the broker has stopped to process requests. */
+    boolean isDraining() {
+        return draining;
+    }
+
     void add(Connection connection) {
         connections.add(connection);
         if (draining) {

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.network.FrameAccumulator;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -80,6 +82,9 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
     private volatile FairMemory.@Nullable Claim longWait;
 
     private boolean isSmall;
+
+    /** Whether the request holds back its connection between {@link #tryPause} and {@link #resume}. */
+    private volatile boolean isPausing;
 
     private volatile int state = OPEN;
     private @Nullable ApiMessage response;
@@ -236,11 +241,6 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         }
     }
 
-    /** Whether a quota will delay the connection's next request. */
-    boolean isDelaying() {
-        return usage != null && usage.isDelayed();
-    }
-
     /**
      * Counts the request against the client's quotas, and sets the throttle time of the response.
      *
@@ -329,6 +329,50 @@ final class InFlightRequest extends TimedRequest implements RequestContext, Runn
         return tryMoveToLongWaits()
                 || requestBytes > MemoryPools.MAX_USUAL_BYTES
                 || usual.usedBytes() <= usual.capacity() / 4;
+    }
+
+    @Override
+    public boolean tryPause() {
+        // A larger frame was read only because its pool had room. A small one is read regardless, so that thousands of
+        // connections could
+        // fill the memory if their network thread went on reading them.
+        if (requestBytes <= FrameAccumulator.FREE_BYTES
+                && pools.ofClient(principal()).usual().isScarce()) {
+            return false;
+        }
+        isPausing = true;
+        if (plugins == null) {
+            connection.onPaused(this);
+        }
+        return true;
+    }
+
+    @Override
+    public void resume(Runnable rest) {
+        if (!Loop.tryExecute(executor(), () -> continueWith(rest))) {
+            releaseRequest();
+        }
+    }
+
+    private void continueWith(Runnable rest) {
+        try {
+            if (connection.services.sweeperOf(connection.eventLoop()).isDraining()) {
+                // The broker may have recorded the ends of its logs already, and is about to close them.
+                closeConnection("The broker is stopping");
+            } else {
+                rest.run();
+            }
+        } catch (RuntimeException | Error e) {
+            onStepFailure(e);
+            Failures.triage(e);
+        }
+        isPausing = false;
+        connection.maybePipeline(this);
+    }
+
+    /** Whether the connection's next request must wait for this one. */
+    boolean holdsBackNext() {
+        return isPausing || !handler.pipelined(request) || (usage != null && usage.isDelayed());
     }
 
     /** Counts the frame among the long waits instead of its pool. Returns false if the user has no room there. */

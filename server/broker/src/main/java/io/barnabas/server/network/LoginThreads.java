@@ -1,6 +1,7 @@
 package io.barnabas.server.network;
 
 import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.MeasuredPool;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 
@@ -13,11 +14,15 @@ final class LoginThreads implements AutoCloseable {
     private static final int BLOCKING_THREADS = 4;
     private static final long IDLE_S = 10;
 
-    private final ThreadPoolExecutor handshakes = DaemonThreads.pool("tls-handshake", 1, MAX_WAITING, IDLE_S);
+    private final MeasuredPool handshakes;
     private final ThreadPoolExecutor blocking = DaemonThreads.pool("sasl-login", BLOCKING_THREADS, MAX_WAITING, IDLE_S);
 
+    LoginThreads(int handshakeThreads) {
+        handshakes = DaemonThreads.pool("tls-handshake", handshakeThreads, MAX_WAITING, IDLE_S);
+    }
+
     /** The executor for the cryptography of TLS handshakes. */
-    Executor handshakes() {
+    MeasuredPool handshakes() {
         return handshakes;
     }
 

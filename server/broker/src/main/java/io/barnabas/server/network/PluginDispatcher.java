@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +88,11 @@ final class PluginDispatcher {
             steps.submit(ofClaims, () -> steps.submit(check(sender, request) ? ofBrokers : ofClients, handling));
         }
         return true;
+    }
+
+    /** See {@link SocketServer#pluginsBusyNs}. */
+    List<LongSupplier> busyNs() {
+        return List.of(ofClients::busyNs, ofBrokers::busyNs);
     }
 
     /** Whether the authorizer has allowed ClusterAction to the sender before. */

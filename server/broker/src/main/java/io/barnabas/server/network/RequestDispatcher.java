@@ -28,6 +28,8 @@ import io.barnabas.server.security.Authorizer.Audit;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
 import java.net.InetAddress;
+import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,11 @@ final class RequestDispatcher {
         this.plugins = handlers.authorizer().mayBlock() || handlers.quotas().hasCallback()
                 ? new PluginDispatcher(handlers, time)
                 : null;
+    }
+
+    /** See {@link SocketServer#pluginsBusyNs}. */
+    List<LongSupplier> pluginsBusyNs() {
+        return plugins == null ? List.of() : plugins.busyNs();
     }
 
     /**

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +55,7 @@ public final class SocketServer implements AutoCloseable {
     private final EventLoopGroup acceptors;
     private final DiskLoops networkThreads;
     private final ConnectionQuotas quotas;
-    private final LoginThreads loginThreads = new LoginThreads();
+    private final LoginThreads loginThreads;
     private final ConnectionServices services;
     private final BoundListeners listeners;
 
@@ -84,7 +85,8 @@ public final class SocketServer implements AutoCloseable {
         this.allocator = NetworkTransport.newAllocator(config.numNetworkThreads());
         this.quotas = quotas;
         this.acceptors = transport.newGroup(1, "data-plane-kafka-socket-acceptor-" + config.brokerId());
-        IdleTime idleTime = new IdleTime(transport.io(), time);
+        this.loginThreads = new LoginThreads(config.numNetworkThreads());
+        IdleTime idleTime = new IdleTime(transport.io(), loginThreads.handshakes()::busyNs, time);
         Map<EventLoop, ConnectionSweeper> sweepers = new ConcurrentHashMap<>();
         Consumer<EventLoop> addSweeper =
                 loop -> sweepers.put(loop, new ConnectionSweeper(time, sweepIntervalMs, quotas));
@@ -225,6 +227,11 @@ public final class SocketServer implements AutoCloseable {
     /** The metrics of the listeners and network threads. */
     public NetworkMetrics metrics() {
         return services.metrics();
+    }
+
+    /** {@link io.barnabas.common.MeasuredPool#busyNs} of each pool that handles requests because they need a plugin. */
+    public List<LongSupplier> pluginsBusyNs() {
+        return services.dispatcher().pluginsBusyNs();
     }
 
     private ServerBootstrap bootstrap(ListenerEndpoint endpoint) {

@@ -2,6 +2,7 @@ package io.barnabas.server.plugin;
 
 import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
+import io.barnabas.common.MeasuredPool;
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
@@ -10,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,7 +37,7 @@ public final class PluginPool {
     private final Size size;
     private final long limitMs;
     private final Time time;
-    private final ThreadPoolExecutor threads;
+    private final MeasuredPool threads;
     private final Set<PluginTask> running = ConcurrentHashMap.newKeySet();
 
     PluginPool(String name, Size size, long limitMs, Metrics metrics, Time time) {
@@ -56,6 +56,11 @@ public final class PluginPool {
 
     public int busyThreads() {
         return running.size();
+    }
+
+    /** See {@link MeasuredPool#busyNs}. */
+    public long busyNs() {
+        return threads.busyNs();
     }
 
     private static MetricName metric(String name, String pool) {

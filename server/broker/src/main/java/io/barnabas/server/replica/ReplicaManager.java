@@ -51,6 +51,7 @@ import io.barnabas.server.replica.traffic.TrafficMetric;
 import io.barnabas.server.replica.waiting.RequestTimer;
 import io.barnabas.server.replica.waiting.WaitCounter;
 import io.barnabas.storage.log.DiskState;
+import io.barnabas.storage.log.PartitionLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -518,6 +519,12 @@ public final class ReplicaManager {
      */
     public Partition partition(String topic, int partition) {
         return partitions.getOrThrow(topic, partition).partition();
+    }
+
+    /** The log of a hosted partition, or null if it has none here. */
+    public @Nullable PartitionLog logOrNull(String topic, int partition) {
+        HostedPartition hosted = partitions.get(topic, partition);
+        return hosted == null ? null : hosted.partition().log();
     }
 
     /**

@@ -15,10 +15,11 @@ import java.util.function.Function;
  * @param coordinatorTimers timers of the coordinators; nothing on it waits for the disk, so that they are on time
  * @param groupLoader loads partitions of groups and expires offsets: may wait for the disk
  * @param transactionLoader loads partitions of transactions and ends those that take too long: may wait for the disk
- * @param conversions rewrites records for old consumers: may take long
+ * @param conversions rewrites records for old consumers: may take long. Several tasks at a time
  * @param slowWork creates an executor for one named kind of work that may block for long, such as calls of Vault or DNS. So
  *     one kind does not delay another. If its queue is full, it throws an {@code ApiException} with REQUEST_TIMED_OUT
- * @param unpackers unpacks batches that are too large for a network thread: may take long. Several tasks at a time
+ * @param validators validates expensive batches within the budget of their request
+ * @param unpackers unpacks the batches beyond that budget: may take long. Several tasks at a time
  * @param assignors computes the assignments of groups, and matches regular expressions: may take long. Two tasks at a time
  * @param balancer measures the cluster and plans moves: may compute for seconds
  * @param tier the loop of tiered storage: nothing on it waits for the disk or the remote store
@@ -36,8 +37,19 @@ public record BrokerExecutors(
         ScheduledExecutorService transactionLoader,
         Executor conversions,
         Function<String, Executor> slowWork,
+        Validators validators,
         Executor unpackers,
         Executor assignors,
         ScheduledExecutorService balancer,
         ScheduledExecutorService tier,
-        Executor networkThreads) {}
+        Executor networkThreads) {
+
+    /**
+     * The threads of the {@code ValidationPool}.
+     *
+     * @param threads runs several tasks at a time, none of which waits for a disk
+     * @param count how many at most
+     * @param minCostNs the estimated cost from which a request goes to them, nanoseconds
+     */
+    public record Validators(Executor threads, int count, long minCostNs) {}
+}

@@ -134,7 +134,7 @@ final class TierBroker implements AutoCloseable {
                 cluster.time,
                 metrics);
         var executors = new BrokerExecutors(
-                null, null, null, null, null, null, null, null, null, kind -> loop, null, null, null, loop, null);
+                null, null, null, null, null, null, null, null, null, kind -> loop, null, null, null, null, loop, null);
         var context = new FeatureContext(
                 1,
                 () -> config,

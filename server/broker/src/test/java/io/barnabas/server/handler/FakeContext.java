@@ -264,6 +264,16 @@ public class FakeContext implements RequestContext {
     }
 
     @Override
+    public boolean tryPause() {
+        return true;
+    }
+
+    @Override
+    public void resume(Runnable rest) {
+        executor().execute(rest);
+    }
+
+    @Override
     public Runnable tryHoldHeap(long bytes) {
         if (freeHeapBytes.get() < bytes) {
             return null;

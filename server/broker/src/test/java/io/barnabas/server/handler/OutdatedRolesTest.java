@@ -142,7 +142,7 @@ class OutdatedRolesTest {
 
     @Test
     void shouldEndTransactionsAfterItHasMissedTheTermOfAnotherCoordinator() {
-        try (var links = new NettyBrokerLinks(1, 2_000, id -> {}, Time.SYSTEM, to -> ClientSecurity.PLAINTEXT)) {
+        try (var links = new NettyBrokerLinks(1, 1, 2_000, id -> {}, Time.SYSTEM, to -> ClientSecurity.PLAINTEXT)) {
             // Given: the coordinator of epoch 1 has written a marker, and this broker has not heard of that epoch
             broker.linksInUse = links;
             broker.cluster.create(TRANSACTIONS, 1);

@@ -58,6 +58,7 @@ import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.ReplicaManagerConfig;
 import io.barnabas.server.replica.ReplicaPeers;
 import io.barnabas.server.replica.hosted.TransactionVerifier;
+import io.barnabas.server.replica.hosted.ValidationPool;
 import io.barnabas.server.replica.logs.LogManagerLogs;
 import io.barnabas.server.replica.logs.TopicOverrides;
 import io.barnabas.server.replica.waiting.RequestTimer;
@@ -115,7 +116,10 @@ public final class TestBroker implements AutoCloseable {
 
     volatile Controller controller = FakeController.ACTIVE;
 
-    /** Gets the batches that unpack to too much for a network thread. */
+    /** Gets the expensive requests, at most two of a user at a time. */
+    volatile Executor validatorsInUse = ThreadRules::runBlocking;
+
+    /** Gets the batches that unpack to more than their budget. */
     volatile Executor unpackersInUse = ThreadRules::runBlocking;
 
     /** Knows no schema, and answers nothing. */
@@ -206,6 +210,7 @@ public final class TestBroker implements AutoCloseable {
                 new ConfigAlteration.Checks(null, null, features.collect(Feature::configChecks)),
                 new FetchSessions(sessionCache, replicaManager::topicName, Time.SYSTEM::milliseconds),
                 schemaIds,
+                CoreHandlers.unpacking(context.executors(), replicaManager, Time.SYSTEM),
                 new LocalBroker(replicaManager, controllerThread)));
         features.all().forEach(feature -> feature.start(services));
         handlers = new RequestHandlers(
@@ -258,6 +263,7 @@ public final class TestBroker implements AutoCloseable {
                 scheduler,
                 scheduler,
                 kind -> scheduler,
+                new BrokerExecutors.Validators(task -> validatorsInUse.execute(task), 2, ValidationPool.MIN_COST_NS),
                 task -> unpackersInUse.execute(task),
                 scheduler,
                 scheduler,

@@ -1,7 +1,9 @@
 package io.barnabas.server.handler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -20,12 +22,16 @@ import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.server.network.SocketServerTest;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.SimpleRecord;
@@ -36,14 +42,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A network thread unpacks only the budget of a request. The test's own thread takes the place of the other threads. */
+/**
+ * A network thread validates only cheap requests, and the pool for expensive ones only their budget. The test's own thread takes the place of
+ * the other threads.
+ */
 class UnpackingTest {
     /** A request without bytes has a budget of 256 KiB. */
     private static final int LARGE = 400_000;
 
     private static final int SMALL = 100_000;
+    private static final long HEAP_BYTES = 100_000_000;
 
     private final Queue<Runnable> queued = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> validations = new ConcurrentLinkedQueue<>();
+    private final AtomicLong freeHeapBytes = new AtomicLong(HEAP_BYTES);
+    private final AtomicInteger timedSteps = new AtomicInteger();
     private TestBroker broker;
     private int sizeOfRequests;
     private boolean hasRoomToWait = true;
@@ -72,6 +85,16 @@ class UnpackingTest {
         return batch(2, "zstd", valueBytes, 1);
     }
 
+    /** A batch of one record, which begins with a schema id, and continues with bytes that no codec can shrink. */
+    private static MemoryRecords random(String codec, int valueBytes) {
+        byte[] value = new byte[valueBytes];
+        new Random(valueBytes).nextBytes(value);
+        ByteBuffer.wrap(value).put((byte) 0).putInt(1);
+        return new MemoryRecords(org.apache.kafka.common.record.MemoryRecords.withRecords(
+                        Compression.of(codec).build(), new SimpleRecord(1, value))
+                .buffer());
+    }
+
     /** Each user has one connection. */
     private FakeContext produce(String user, String topic, MemoryRecords... batches) {
         var data = Stream.of(batches)
@@ -89,9 +112,25 @@ class UnpackingTest {
                     public boolean tryWaitForUnpacking() {
                         return hasRoomToWait;
                     }
+
+                    @Override
+                    public RequestQuota quota() {
+                        return new RequestQuota() {
+                            @Override
+                            public boolean countsTime() {
+                                return true;
+                            }
+
+                            @Override
+                            public void addTimeNs(long workedNs) {
+                                timedSteps.incrementAndGet();
+                            }
+                        };
+                    }
                 };
         return context.from(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user), SecurityProtocol.SASL_PLAINTEXT)
                 .connectionId(user)
+                .freeHeapBytes(freeHeapBytes)
                 .handledBy(
                         broker.handlers.forId(ApiKeys.PRODUCE.id),
                         new ProduceRequestData().setAcks((short) 1).setTopicData(topics));
@@ -218,6 +257,139 @@ class UnpackingTest {
                 results.stream().map(result -> result.recordErrors().size()).toList();
         assertEquals(List.of(60, 40), listed.subList(0, 2));
         assertEquals(Collections.nCopies(18, 1), listed.subList(2, 20));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "producer, none, 200000, 0",
+        "producer, lz4, 4000, 0",
+        "producer, lz4, 40000, 1",
+        "producer, gzip, 10000, 1",
+        "lz4, lz4, 8000, 0",
+        "gzip, lz4, 1000, 1",
+        "gzip, none, 1000, 0",
+        "gzip, none, 10000, 1"
+    })
+    void shouldLeaveTheNetworkThreadOnlyForExpensiveRequests(String ofTopic, String codec, int bytes, int tasks) {
+        // Given
+        create("codec", Map.of("compression.type", ofTopic));
+        broker.validatorsInUse = validations::add;
+
+        // When
+        FakeContext produce = produce("alice", "codec", random(codec, bytes));
+
+        // Then
+        assertEquals(tasks, validations.size());
+        validations.forEach(Runnable::run);
+        assertEquals(List.of(1L), offsets(produce));
+        assertEquals(HEAP_BYTES, freeHeapBytes.get());
+    }
+
+    @Test
+    void shouldAddTheCostsOfTheBatchesOfARequest() {
+        broker.validatorsInUse = validations::add;
+
+        produce(
+                "alice",
+                "t",
+                Stream.generate(() -> random("lz4", 4000)).limit(10).toArray(MemoryRecords[]::new));
+
+        assertEquals(1, validations.size());
+    }
+
+    @Test
+    void shouldGiveOneUserAllValidatorsUntilAnotherOneWaits() {
+        // Given a pool of two threads, and no room for the batches beyond their budget
+        broker.validatorsInUse = validations::add;
+        hasRoomToWait = false;
+        List<FakeContext> burst = Stream.generate(() -> produce("alice", "t", random("gzip", 10_000)))
+                .limit(5)
+                .toList();
+        assertEquals(2, validations.size());
+
+        // When
+        FakeContext other = produce("bob", "t", random("gzip", 10_000));
+        for (int i = 1; i <= 6; i++) {
+            validations.remove().run();
+        }
+
+        // Then
+        assertEquals(List.of(2L), offsets(other));
+        assertEquals(
+                List.of(0L, 1L, 3L, 4L, 5L),
+                burst.stream().map(each -> offsets(each).get(0)).toList());
+    }
+
+    @Test
+    void shouldCountTheTimeOfAValidatorAgainstTheQuota() {
+        // When
+        produce("alice", "t", random("gzip", 10_000)).awaited();
+
+        // Then it has counted one validation and one append.
+        assertEquals(2, timedSteps.get());
+    }
+
+    @Test
+    void shouldLeaveTheBatchesBeyondTheBudgetToTheQueueOfTheirUser() {
+        // When
+        FakeContext produce = produce("alice", "t", random("gzip", 10_000), zstd(LARGE), random("gzip", 10_000));
+
+        // Then
+        assertEquals(List.of(1L), offsets(produce("bob", "t", zstd(1))));
+        assertEquals(List.of(0L, 2L, 3L), offsets(finished(produce)));
+    }
+
+    @Test
+    void shouldValidateABatchOnlyOnceAlthoughItWaitsBehindOneBeyondItsBudget() {
+        // Given a topic in which a second validation would find the broker's own timestamp, and refuse it
+        create("stamped", Map.of("message.timestamp.type", "LogAppendTime"));
+        produce("alice", "stamped", zstd(LARGE));
+
+        // When
+        FakeContext behind = produce("alice", "stamped", random("gzip", 10_000));
+
+        // Then
+        assertEquals(List.of(2L), offsets(finished(behind)));
+    }
+
+    @Test
+    void shouldHoldTheHeapOfACopyUntilItIsAppended() {
+        // Given
+        create("codec", Map.of("compression.type", "gzip"));
+        produce("alice", "codec", zstd(LARGE));
+
+        // When
+        FakeContext behind = produce("alice", "codec", random("lz4", 10_000));
+
+        // Then
+        assertTrue(HEAP_BYTES - freeHeapBytes.get() > 10_000);
+        assertEquals(Errors.NONE, error(finished(behind)));
+        assertEquals(HEAP_BYTES, freeHeapBytes.get());
+    }
+
+    @Test
+    void shouldAppendWithoutAnErrorIfThereIsNoHeapToKeepACopy() {
+        // Given a batch that takes more than half of its budget
+        create("codec", Map.of("compression.type", "gzip"));
+        freeHeapBytes.set(0);
+        hasRoomToWait = false;
+
+        // When, then
+        assertEquals(List.of(1L), offsets(produce("alice", "codec", random("lz4", 200_000))));
+    }
+
+    @Test
+    void shouldCheckTheSchemaIdsAlsoIfThereIsNoHeapToKeepThem() {
+        // Given
+        create(
+                "strict",
+                Map.of("confluent.value.schema.validation", "true", "message.timestamp.type", "LogAppendTime"));
+        Errors withHeap = error(produce("alice", "strict", random("gzip", 10_000)));
+        freeHeapBytes.set(0);
+
+        // When, then
+        assertNotEquals(Errors.NONE, withHeap);
+        assertEquals(withHeap, error(produce("alice", "strict", random("gzip", 10_000))));
     }
 
     @Test

@@ -91,7 +91,7 @@ class SecuredLinksTest {
     }
 
     private static NettyBrokerLinks links(BrokerSecurity security) {
-        return new NettyBrokerLinks(1, 10_000, id -> {}, Time.SYSTEM, peer -> security.link(peer.listenerName()));
+        return new NettyBrokerLinks(1, 1, 10_000, id -> {}, Time.SYSTEM, peer -> security.link(peer.listenerName()));
     }
 
     private static BrokerLink open(NettyBrokerLinks links, SecurityProtocol protocol, TestSocketServer peer) {

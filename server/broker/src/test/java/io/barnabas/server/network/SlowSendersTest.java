@@ -8,6 +8,7 @@ import io.barnabas.common.ManualTime;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.metrics.Readings;
 import io.barnabas.server.network.listener.SocketServerConfig.RequestLimits;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +30,7 @@ class SlowSendersTest {
 
     @BeforeEach
     void fillTheMemory() {
-        broker.server.metrics().register(metrics);
+        broker.server.metrics().register(metrics, List.of(), () -> 0);
         deliver(waiting, 0, 20_000);
         await(() -> broker.queuedRequestBytes() == 64 * 1024);
         deliver(admitted, 0, STEP);

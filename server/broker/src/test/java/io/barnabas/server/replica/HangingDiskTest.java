@@ -188,7 +188,7 @@ class HangingDiskTest {
     void shouldSearchOnTheThreadsOfTheDiskOnlyWhileItIsStalled() {
         // Given
         ManualLoop shared = new ManualLoop();
-        var handler = new ListOffsetsHandler(broker.manager, new UnpackingQueue(shared));
+        var handler = new ListOffsetsHandler(broker.manager, new UnpackingQueue(shared, 1));
         var request = new ListOffsetsRequestData()
                 .setTopics(List.of(
                         new ListOffsetsTopic().setName("orders").setPartitions(List.of(new ListOffsetsPartition()))));

@@ -2,9 +2,9 @@ package io.barnabas.storage.log;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.MeasuredPool;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +39,7 @@ final class DiskThreads implements Executor {
     private static final long STOP_LIMIT_S = 10;
 
     private final Path directory;
-    private final ThreadPoolExecutor threads;
+    private final MeasuredPool threads;
     private volatile int waitsInARow;
     private volatile boolean slow;
 
@@ -54,6 +54,11 @@ final class DiskThreads implements Executor {
     @Override
     public void execute(Runnable task) {
         threads.execute(task);
+    }
+
+    /** See {@link MeasuredPool#busyNs}. */
+    long busyNs() {
+        return threads.busyNs();
     }
 
     /** Whether a write was slow within the minute before the last write. */

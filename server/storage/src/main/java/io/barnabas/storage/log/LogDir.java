@@ -116,6 +116,11 @@ public final class LogDir implements AutoCloseable {
         return threads;
     }
 
+    /** How long the threads that write to it have been busy. See {@link io.barnabas.common.MeasuredPool#busyNs}. */
+    public long writersBusyNs() {
+        return threads.busyNs();
+    }
+
     /** Tracks whether its disk responds. */
     public DiskWatch watch() {
         return watch;

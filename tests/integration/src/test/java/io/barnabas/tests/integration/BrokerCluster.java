@@ -15,10 +15,13 @@ import java.util.stream.IntStream;
  */
 public final class BrokerCluster implements AutoCloseable {
     /**
-     * The setting for tests with faults, in which requests should race as on a large machine. A broker uses at most half of its
-     * processors for the network, so with this setting ours are also told that they have eight.
+     * The setting for tests with faults, in which requests should race as on a large machine. A broker has one network thread
+     * fewer than processors, so with this setting ours are also told that they have five.
      */
     public static final String FOUR_NETWORK_THREADS = "num.network.threads=4";
+
+    /** The setting for tests in which all connections share a thread. Our brokers are also told that they have two processors. */
+    public static final String ONE_NETWORK_THREAD = "num.network.threads=1";
 
     private static final int TAIL = 60;
 

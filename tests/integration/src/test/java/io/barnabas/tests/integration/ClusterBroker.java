@@ -43,7 +43,8 @@ public final class ClusterBroker {
         this.place = place;
         this.zooKeeper = zooKeeper;
         this.javaOptions = System.getenv().getOrDefault("KAFKA_OPTS", "")
-                + (settings.contains(BrokerCluster.FOUR_NETWORK_THREADS) ? " -XX:ActiveProcessorCount=8" : "");
+                + (settings.contains(BrokerCluster.FOUR_NETWORK_THREADS) ? " -XX:ActiveProcessorCount=5" : "")
+                + (settings.contains(BrokerCluster.ONE_NETWORK_THREAD) ? " -XX:ActiveProcessorCount=2" : "");
         List<String> lines = new ArrayList<>(List.of(
                 "broker.id=" + id,
                 "listeners=PLAINTEXT://" + place.address(port),

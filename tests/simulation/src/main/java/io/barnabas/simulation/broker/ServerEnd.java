@@ -2,6 +2,7 @@ package io.barnabas.simulation.broker;
 
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -107,7 +108,7 @@ public final class ServerEnd implements SimConnection.End {
         Context context = new Context(frame, handler, request);
         outstanding.add(context);
         connection.onHandling(frame);
-        if (!handler.pipelined(request) || context.usage != null && context.usage.isDelayed()) {
+        if (context.holdsBackNext()) {
             blocking = context;
         }
         try {
@@ -321,6 +322,31 @@ public final class ServerEnd implements SimConnection.End {
         @Override
         public boolean tryWaitForUnpacking() {
             return true;
+        }
+
+        @Override
+        public boolean tryPause() {
+            blocking = this;
+            return true;
+        }
+
+        @Override
+        public void resume(Runnable rest) {
+            Loop.tryExecute(loop, () -> {
+                if (!reading.getAsBoolean()) {
+                    closeConnection("The broker is stopping");
+                    return;
+                }
+                ThreadRules.runAsEventLoop(rest);
+                if (blocking == this && !holdsBackNext()) {
+                    blocking = null;
+                    beginWaiting();
+                }
+            });
+        }
+
+        private boolean holdsBackNext() {
+            return !handler.pipelined(request) || usage != null && usage.isDelayed();
         }
 
         @Override

@@ -73,6 +73,7 @@ public final class SimBroker {
     private static final String LISTENER = "PLAINTEXT";
     private static final int PORT = 9092;
     private static final int ACL_CHANGE_TIMEOUT_MS = 5_000;
+    private static final int MAX_VALIDATION_MS = 30;
     private static final long PROBE_TIMEOUT_NS = 1_500_000_000L;
 
     /** The beginnings of the names of the threads that may wait for the disk. All other events of a broker count as event loops. */
@@ -408,6 +409,8 @@ public final class SimBroker {
 
     private BrokerPorts ports() {
         SimExecutor stateChanges = thread("replica-state-changes");
+        SimExecutor validators = thread("record-validator");
+        validators.beBusy(MAX_VALIDATION_MS);
         SimDiskThreads ofProcess = diskThreads;
         BrokerExecutors executors = new BrokerExecutors(
                 thread("kafka-scheduler"),
@@ -420,6 +423,8 @@ public final class SimBroker {
                 thread("transaction-log-manager"),
                 thread("fetch-down-conversion"),
                 kind -> thread("slow-work-" + kind),
+                // The batches of the simulation are tiny, so every compressed one counts as expensive.
+                new BrokerExecutors.Validators(validators, 2, 1),
                 thread("record-unpacker"),
                 thread("group-assignor"),
                 thread("balancer"),

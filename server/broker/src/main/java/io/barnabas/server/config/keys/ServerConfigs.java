@@ -34,7 +34,7 @@ public final class ServerConfigs {
                     "max.incremental.fetch.session.cache.slots", 1000, MEDIUM, "Fetch sessions remembered.")
             .atLeast(0);
     public static final ConfigKey<Integer> NUM_IO_THREADS = int32(
-                    "num.io.threads", 8, HIGH, "Threads for requests that may have to wait for the disk.")
+                    "num.io.threads", 8, HIGH, "Threads for requests, beside those of num.network.threads.")
             .atLeast(1)
             .clusterWide();
     public static final ConfigKey<Integer> REQUEST_TIMEOUT_MS =

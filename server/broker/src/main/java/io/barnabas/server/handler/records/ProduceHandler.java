@@ -4,6 +4,7 @@ import static io.barnabas.server.handler.ErrorResponses.forEach;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.Time;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.ProduceRequestData;
@@ -30,6 +31,7 @@ import io.barnabas.server.replica.hosted.RequestUnpacking;
 import io.barnabas.server.replica.hosted.TransactionCheck;
 import io.barnabas.server.replica.hosted.TransactionVerifier;
 import io.barnabas.server.replica.hosted.UnpackingQueue;
+import io.barnabas.server.replica.hosted.ValidationPool;
 import io.barnabas.storage.validation.ProduceRequestRecords;
 import io.barnabas.storage.validation.RecordError;
 import io.barnabas.storage.validation.RecordValidationException;
@@ -55,19 +57,27 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
     /** A producer within the brokers. A broker may have no other permission than ClusterAction. That lets it write only to these topics. */
     public record BrokerProducer(String clientId, Predicate<String> topics) {}
 
+    /**
+     * The threads that take the work of codecs off the network threads.
+     *
+     * @param withinBudget validates expensive requests
+     * @param beyondBudget validates the batches that unpack to more than the budget of their request
+     * @param time measures that work for request quotas
+     */
+    public record Unpacking(ValidationPool withinBudget, UnpackingQueue beyondBudget, Time time) {}
+
     private final ReplicaManager replicaManager;
     private final TransactionVerifier verifier;
     private final BooleanSupplier verifies;
     private final SchemaIds schemaIds;
     private final List<BrokerProducer> brokerProducers;
-    private final UnpackingQueue unpackingQueue;
+    private final Unpacking unpacking;
 
     /**
      * @param verifier asks coordinators about transactions
      * @param verifies transaction.partition.verification.enable, now
      * @param schemaIds the existing schema ids, for topics that demand records with schemas
      * @param brokerProducers the producers within brokers
-     * @param unpackingQueue checks the batches that unpack to too much for a network thread
      */
     public ProduceHandler(
             ReplicaManager replicaManager,
@@ -75,8 +85,8 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
             BooleanSupplier verifies,
             SchemaIds schemaIds,
             List<BrokerProducer> brokerProducers,
-            UnpackingQueue unpackingQueue) {
-        this.unpackingQueue = unpackingQueue;
+            Unpacking unpacking) {
+        this.unpacking = unpacking;
         this.brokerProducers = brokerProducers;
         this.replicaManager = replicaManager;
         this.verifier = verifier;
@@ -148,7 +158,12 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
                     adds ? TransactionVersion.V2 : TransactionVersion.V1));
         }
         operation.validateSchemas(schemaIds);
-        replicaManager.appendRecords(operation);
+        ValidationPool pool = unpacking.withinBudget();
+        if (pool.isExpensive(operation) && context.tryPause()) {
+            pool.validate(operation, () -> context.resume(() -> replicaManager.appendRecords(operation)));
+        } else {
+            replicaManager.appendRecords(operation);
+        }
     }
 
     @Override
@@ -212,7 +227,7 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         private boolean hasSeveralProducers;
 
         @GuardedBy("this")
-        private RequestUnpacking unpacking;
+        private RequestUnpacking ofRequest;
 
         Operation(RequestContext context, ProduceRequestData request) {
             super(request.acks(), request.timeoutMs(), context.executor(), partitionCount(request));
@@ -271,14 +286,15 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
 
         @Override
         protected synchronized RequestUnpacking unpacking() {
-            if (unpacking == null) {
-                unpacking = new RequestUnpacking(
-                        unpackingQueue,
+            if (ofRequest == null) {
+                ofRequest = new RequestUnpacking(
+                        unpacking.beyondBudget(),
                         RequestContext.userOf(context),
                         context.requestBytes(),
-                        context::tryWaitForUnpacking);
+                        context::tryWaitForUnpacking,
+                        unpacking.time());
             }
-            return unpacking;
+            return ofRequest;
         }
 
         @Override

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param brokerId {@code broker.id}, for log lines and thread names
  * @param listeners {@code listeners}
- * @param numNetworkThreads {@code num.network.threads}: I/O loops, shared by all listeners
+ * @param numNetworkThreads the I/O loops, shared by all listeners, and the most threads for TLS handshakes
  * @param socketOptions buffers and backlog
  * @param connectionLimits how many connections, and for how long idle
  * @param requestLimits how large requests may be, one and all together

@@ -65,7 +65,7 @@ public final class MemoryLease {
 
     /** Whether it holds a part of a pool that is more than half full. */
     boolean holdsScarceBytes() {
-        return held.get() > 0 && memory.usedBytes() > memory.capacity() / 2;
+        return held.get() > 0 && memory.isScarce();
     }
 
     long heldBytes() {

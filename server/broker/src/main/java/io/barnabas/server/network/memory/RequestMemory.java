@@ -102,6 +102,11 @@ public final class RequestMemory {
         return (int) Math.max(bufferBytes, Math.min(wholeBytes, believedBytes));
     }
 
+    /** Whether more than half of the capacity is used. */
+    public boolean isScarce() {
+        return used.get() > capacity / 2;
+    }
+
     /** Whether the used memory exceeds the capacity. */
     boolean isExceeded() {
         return used.get() > capacity;

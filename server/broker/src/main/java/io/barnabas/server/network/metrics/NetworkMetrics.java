@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * The values of the listeners and network threads, under Apache Kafka's names. Apache's processors read requests for other
  * threads. Here the network threads also handle them, so that some values have an equivalent meaning:
  * <ul>
- *   <li>The request queue: requests that wait for memory. There is no other queue.
+ *   <li>The request queue: requests that wait for memory, or for a thread that validates their batches.
  *   <li>The response queue: tasks of the network threads. They are mostly responses from other threads.
- *   <li>Idle handler threads: idle network threads.
+ *   <li>Idle handler threads: see {@link IdleTime}.
  * </ul>
  */
 public final class NetworkMetrics {
@@ -90,17 +92,22 @@ public final class NetworkMetrics {
                 byLoop.getOrDefault(loop, processors.get(0)).of(listener));
     }
 
-    /** Registers the metrics. Call it once, and only if the metrics have a reader. */
-    public synchronized void register(Metrics metrics) {
+    /**
+     * Registers the metrics. Call it once, and only if the metrics have a reader.
+     *
+     * @param handlersBusyNs {@link io.barnabas.common.MeasuredPool#busyNs} of each pool that works for requests beside the network threads
+     * @param waitingRequests the number of requests that wait to be validated
+     */
+    public synchronized void register(Metrics metrics, List<LongSupplier> handlersBusyNs, IntSupplier waitingRequests) {
         registry = metrics;
-        idleTime.start(metrics);
+        idleTime.start(metrics, handlersBusyNs);
+        gauge(metrics, "RequestChannel", "RequestQueueSize", () -> memory.waiting() + waitingRequests.getAsInt());
         registerQueues(metrics);
         registerIdleTime(metrics);
         registerConnections(metrics);
     }
 
     private void registerQueues(Metrics registry) {
-        gauge(registry, "RequestChannel", "RequestQueueSize", memory::waiting);
         gauge(registry, "RequestChannel", "ResponseQueueSize", () -> processors.stream()
                 .mapToInt(processor -> processor.loop.pendingTasks())
                 .sum());
@@ -123,9 +130,8 @@ public final class NetworkMetrics {
     private void registerIdleTime(Metrics registry) {
         registry.register(
                 MetricName.of("kafka.server", "KafkaRequestHandlerPool", "RequestHandlerAvgIdlePercent"),
-                idleTime.average());
-        gauge(registry, "SocketServer", "NetworkProcessorAvgIdlePercent", () -> idleTime.average()
-                .rate(1));
+                idleTime.ofHandlers());
+        gauge(registry, "SocketServer", "NetworkProcessorAvgIdlePercent", idleTime::ofNetwork);
         // There is no control plane, as in a broker of Apache without control.plane.listener.name.
         gauge(registry, "SocketServer", "ControlPlaneNetworkProcessorAvgIdlePercent", () -> Double.NaN);
         gauge(registry, "SocketServer", "ControlPlaneExpiredConnectionsKilledCount", () -> 0.0);

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Links to other brokers over TCP. They share a few event loops: as many as half the processors, at most {@link
  * #MAX_LOOPS}; a new link gets the loop with the fewest. A loop's thread starts with its first link, so a broker alone
- * has none. Fetchers have as many loops of their own, because a disk can block those.
+ * has none. Fetchers have loops of their own, because a disk can block those. Each fetcher gets one for itself as long as there are enough.
  */
 public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NettyBrokerLinks.class);
@@ -67,6 +67,7 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
 
     /**
      * @param brokerId this broker, for the names of threads
+     * @param maxFetcherThreads how many event loops the fetchers may have
      * @param connectTimeoutMs how long one attempt to connect may take, milliseconds
      * @param onSuspect called with the id of a broker that refuses connections or has closed one. It is called often
      *     and on an event loop, so it must be cheap and not block
@@ -74,15 +75,17 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
      */
     public NettyBrokerLinks(
             int brokerId,
+            int maxFetcherThreads,
             int connectTimeoutMs,
             Consumer<Integer> onSuspect,
             Time time,
             Function<EndPoint, ClientSecurity> security) {
-        this(brokerId, connectTimeoutMs, onSuspect, time, security, NetworkTransport.best());
+        this(brokerId, maxFetcherThreads, connectTimeoutMs, onSuspect, time, security, NetworkTransport.best());
     }
 
     NettyBrokerLinks(
             int brokerId,
+            int maxFetcherThreads,
             int connectTimeoutMs,
             Consumer<Integer> onSuspect,
             Time time,
@@ -90,11 +93,11 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
             NetworkTransport transport) {
         int loops = Math.max(1, Math.min(MAX_LOOPS, Runtime.getRuntime().availableProcessors() / 2));
         this.transport = transport;
-        this.allocator = NetworkTransport.newAllocator(loops);
+        this.allocator = NetworkTransport.newAllocator(maxFetcherThreads);
         this.group = new MultiThreadIoEventLoopGroup(
                 loops, ThreadRules.eventLoops(sharedThreads("broker-link-" + brokerId)), transport.io());
-        this.fetcherLoops =
-                new DiskLoops(loops, "replica-fetcher-" + brokerId, transport.io(), transport.io(), spare -> {});
+        this.fetcherLoops = new DiskLoops(
+                maxFetcherThreads, "replica-fetcher-" + brokerId, transport.io(), transport.io(), spare -> {});
         this.connectTimeoutMs = connectTimeoutMs;
         this.onSuspect = onSuspect;
         this.time = time;

@@ -19,6 +19,12 @@ public final class AppendQueue implements Runnable {
 
     private static final int MAX_GROUP_BYTES = 1024 * 1024;
 
+    /**
+     * The size from which a batch of the {@link ValidationPool} is written by a thread of the log directory. The pool can validate such
+     * batches faster than one network thread can both read and write them, so that its other connections would wait again.
+     */
+    private static final int LARGE_BYTES = 64 * 1024;
+
     private final HostedPartition hosted;
     private final Queue<PartitionAppend> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
@@ -38,11 +44,12 @@ public final class AppendQueue implements Runnable {
         if (append.isMarker() ? isLong : (isLong || hosted.isStalled()) && !append.tryWaitForDisk()) {
             return false;
         }
+        boolean isLarge = append.unpacked() != null && append.sizeInBytes() >= LARGE_BYTES;
         // Add the append before counting it, so that every counted append is in the queue.
         waiting.add(append);
         if (size.getAndIncrement() == 0) {
             try {
-                turnEnd.execute(() -> hosted.executeAlways(this));
+                turnEnd.execute(isLarge ? () -> hosted.executeOnDiskThread(this) : () -> hosted.executeAlways(this));
             } catch (RejectedExecutionException e) {
                 // The network threads are stopping, so this iteration is the last one.
                 hosted.executeAlways(this);

@@ -40,6 +40,8 @@ public final class PartitionAppend {
     /** Releases the heap counted for copies; null unless the append has waited with copies. */
     private @Nullable Runnable releaseHeap;
 
+    private long heldHeapBytes;
+
     private AppendContext context;
     private @Nullable HostedPartition hosted;
     private int nextCheck;
@@ -101,8 +103,10 @@ public final class PartitionAppend {
         dropCopies();
     }
 
-    private void dropCopies() {
+    /** Forgets the result of unpacking, and releases its heap. */
+    void dropCopies() {
         unpacked = null;
+        heldHeapBytes = 0;
         if (releaseHeap != null) {
             releaseHeap.run();
             releaseHeap = null;
@@ -120,18 +124,29 @@ public final class PartitionAppend {
     }
 
     /**
-     * Counts the copies against the heap of the user's requests, once, until the append has its result. Call it before a wait.
+     * Counts the copies against the heap of the user's requests, until the append has its result. Call it before each wait.
      *
      * @param moreBytes what the check keeps beside {@link #unpackedBytes}
      * @return false if there is no room. The append must be rejected then
      */
     boolean tryHoldCopies(long moreBytes) {
         long bytes = unpackedBytes() + moreBytes;
-        if (bytes == 0 || releaseHeap != null) {
+        if (bytes <= heldHeapBytes) {
             return true;
         }
-        releaseHeap = operation.tryHoldHeap(bytes);
-        return releaseHeap != null;
+        Runnable releaseMore = operation.tryHoldHeap(bytes - heldHeapBytes);
+        if (releaseMore == null) {
+            return false;
+        }
+        Runnable releaseEarlier = releaseHeap;
+        heldHeapBytes = bytes;
+        releaseHeap = releaseEarlier == null
+                ? releaseMore
+                : () -> {
+                    releaseEarlier.run();
+                    releaseMore.run();
+                };
+        return true;
     }
 
     /** Marks a producer's records as compressed, so that they are not unpacked without a limit. Call before {@link #start}. */
@@ -147,7 +162,7 @@ public final class PartitionAppend {
         return operation.unpacking();
     }
 
-    /** The result of unpacking; null unless the records are compressed and have been read. */
+    /** The result of unpacking; null unless the records need a codec, and have been read. */
     PendingUnpacking.@Nullable Unpacked unpacked() {
         return unpacked;
     }

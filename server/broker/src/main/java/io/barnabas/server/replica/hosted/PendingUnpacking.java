@@ -1,24 +1,38 @@
 package io.barnabas.server.replica.hosted;
 
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.common.Failures;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.UnpackBudget;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.validation.RecordSchemas;
 import io.barnabas.storage.validation.ValidatedRecords;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Unpacks and validates compressed batches, because a megabyte can unpack to 30 GB. Beyond the budget of their request they wait
  * for the {@link UnpackingQueue}. Later batches of the same connection wait behind them, to keep their order. Other producers
- * continue.
+ * continue. Expensive batches within the budget usually arrive here validated, by the {@link ValidationPool}.
  */
 final class PendingUnpacking implements AppendCheck {
     /** The longest wait in the queue: the default of the producer's request.timeout.ms. It has given up by then. */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The heap from which the rewriting of a batch needs one of {@link #LARGE_REWRITES}. */
+    private static final long LARGE_REWRITE_BYTES = Runtime.getRuntime().maxMemory() / 128;
+
+    /**
+     * The turns to rewrite a batch within its budget if that may take many megabytes of heap. That heap is not counted while the work runs,
+     * so it must not grow with the number of threads. Each turn ends soon, because the budget limits the work.
+     */
+    private static final Semaphore LARGE_REWRITES = new Semaphore(3, true);
 
     private final HostedPartition hosted;
     /** The number of waiting appends by connection. Used only in events of the partition's owner. */
@@ -40,12 +54,12 @@ final class PendingUnpacking implements AppendCheck {
     @Override
     public Result check(PartitionAppend append) {
         boolean isBehind = !waiting.isEmpty() && waiting.containsKey(append.connection());
-        if (!isBehind && !append.isCompressed()) {
+        if (!isBehind && !needsUnpacking(append)) {
             return Step.CONTINUE;
         }
         PartitionLog log = hosted.partition().log();
         RequestUnpacking request = append.unpacking();
-        if (!isBehind && unpack(append, log, request.budget())) {
+        if (!isBehind && (log == null || unpackWithinBudget(append, log, false))) {
             return Step.CONTINUE;
         }
         long queuedNs = hosted.owner().nanoseconds();
@@ -59,8 +73,9 @@ final class PendingUnpacking implements AppendCheck {
     /** Unpacks a waiting append on a thread of the queue, and resumes it in an event of the partition's owner. */
     private void unpackQueued(PartitionAppend append, @Nullable PartitionLog log, long queuedNs) {
         boolean isInTime = hosted.owner().nanoseconds() - queuedNs <= MAX_WAIT_NS;
-        if (isInTime) {
-            unpack(append, log, new UnpackBudget(Long.MAX_VALUE));
+        // A partition without a log refuses the append anyway.
+        if (isInTime && log != null && needsUnpacking(append)) {
+            unpack(append, log, new UnpackBudget(Long.MAX_VALUE), false);
         }
         // The queue goes on while the partition's owner is busy.
         boolean mayContinue = isInTime && append.tryHoldCopies(0);
@@ -77,28 +92,74 @@ final class PendingUnpacking implements AppendCheck {
         });
     }
 
+    private static boolean needsUnpacking(PartitionAppend append) {
+        return append.isCompressed() && append.unpacked() == null;
+    }
+
     /**
-     * Unpacks and validates the records, and returns whether the budget was enough. A partition without a log refuses the append anyway.
+     * Validates an append that has not reached its partition yet, and counts the heap of the result.
+     *
+     * @return false if the budget or the heap has run out. The append is unchanged then, and its partition validates it
      */
-    private boolean unpack(PartitionAppend append, @Nullable PartitionLog log, UnpackBudget budget) {
-        if (log == null || !append.isCompressed()) {
-            return true;
+    static boolean unpackAhead(PartitionAppend append, PartitionLog log) {
+        boolean isDone = unpackWithinBudget(append, log, true) && append.tryHoldCopies(0);
+        if (!isDone && !append.unpacking().budget().isSpent()) {
+            append.dropCopies();
+            append.unpacking().renewBudget();
         }
-        long beginNs = append.countsTime() ? hosted.owner().nanoseconds() : -1;
-        Unpacked unpacked = budget.isSpent() ? null : read(append, log, budget);
+        return isDone;
+    }
+
+    private static boolean unpackWithinBudget(PartitionAppend append, PartitionLog log, boolean isAhead) {
+        RequestUnpacking request = append.unpacking();
+        if (maxRewriteBytes(append, log) <= LARGE_REWRITE_BYTES) {
+            return unpack(append, log, request.budget(), isAhead);
+        }
+        LARGE_REWRITES.acquireUninterruptibly();
+        try {
+            return unpack(append, log, request.budget(), isAhead);
+        } finally {
+            LARGE_REWRITES.release();
+        }
+    }
+
+    /** The largest array that the validation of this batch can need. */
+    private static long maxRewriteBytes(PartitionAppend append, PartitionLog log) {
+        RecordBatch batch = requireNonNull(append.firstBatch());
+        String codec = log.config().compressionType();
+        boolean isOld = batch.magic() < RecordBatch.MAGIC_VALUE_V2;
+        if (!isOld
+                && (codec.equals("producer")
+                        || codec.equals(batch.compressionType().label()))) {
+            return 0;
+        }
+        long unpackedBytes = batch.isCompressed() ? append.unpacking().budgetBytes() : append.sizeInBytes();
+        return Math.min(unpackedBytes, (long) log.config().maxMessageBytes() * (isOld ? UpConverter.MAX_EXPANSION : 1));
+    }
+
+    /** Unpacks and validates the records, and returns whether it has a result. */
+    private static boolean unpack(PartitionAppend append, PartitionLog log, UnpackBudget budget, boolean isAhead) {
+        long beginNs = append.countsTime() ? append.unpacking().nanoseconds() : -1;
+        Unpacked unpacked = budget.isSpent() ? null : read(append, log, budget, isAhead);
         if (beginNs != -1) {
-            append.addTimeNs(hosted.owner().nanoseconds() - beginNs);
+            append.addTimeNs(append.unpacking().nanoseconds() - beginNs);
         }
         append.unpacked(unpacked);
         return unpacked != null;
     }
 
-    /** Reads the schema ids and validates the records, or returns null if the budget runs out. The batch is unchanged then. */
-    private static @Nullable Unpacked read(PartitionAppend append, PartitionLog log, UnpackBudget budget) {
+    /** Reads the schema ids and validates the records. Returns null, and leaves the batch unchanged, if the budget or the heap runs out. */
+    private static @Nullable Unpacked read(
+            PartitionAppend append, PartitionLog log, UnpackBudget budget, boolean isAhead) {
         RecordSchemas schemas = null;
         try {
             schemas = PendingSchemas.read(append, log, budget);
-            return budget.isSpent() ? null : new Unpacked(schemas, log.validate(append.records(), budget), null);
+            // The heap comes first. A validation can write the append time into the batch, so that a second one would
+            // refuse it.
+            if (budget.isSpent() || (isAhead && schemas != null && !append.tryHoldCopies(schemas.heapBytes()))) {
+                return null;
+            }
+            return new Unpacked(schemas, log.validate(append.records(), budget), null);
         } catch (RuntimeException | Error e) {
             RuntimeException failure = Failures.triage(e);
             return budget.isSpent() ? null : new Unpacked(schemas, null, failure);

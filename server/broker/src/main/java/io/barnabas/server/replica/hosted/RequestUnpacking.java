@@ -1,9 +1,13 @@
 package io.barnabas.server.replica.hosted;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.record.compression.UnpackBudget;
 import java.util.function.BooleanSupplier;
 
-/** The budget of one Produce request on the network thread, and its place in the {@link UnpackingQueue}. Thread-safe. */
+/**
+ * The bytes that one Produce request may unpack on a network thread or in the {@link ValidationPool}, and its place in the {@link
+ * UnpackingQueue} for the batches beyond this budget. Thread-safe.
+ */
 public final class RequestUnpacking {
     // The budget grows with the request, so that many small requests cannot multiply it. Few real records shrink 32
     // times.
@@ -14,21 +18,40 @@ public final class RequestUnpacking {
     private final UnpackingQueue queue;
     private final Object user;
     private final BooleanSupplier tryWait;
-    private final UnpackBudget budget;
+    private final Time time;
+    private final long budgetBytes;
+    private volatile UnpackBudget budget;
 
     /**
      * @param user equal for all requests of a connection
      * @param tryWait prepares the request for the wait, and returns whether there is memory for it
      */
-    public RequestUnpacking(UnpackingQueue queue, Object user, int requestBytes, BooleanSupplier tryWait) {
+    public RequestUnpacking(UnpackingQueue queue, Object user, int requestBytes, BooleanSupplier tryWait, Time time) {
+        this.time = time;
         this.queue = queue;
         this.user = user;
         this.tryWait = tryWait;
-        this.budget = new UnpackBudget(Math.min(BASE_BYTES + (long) MAX_RATIO * requestBytes, MAX_BYTES));
+        this.budgetBytes = Math.min(BASE_BYTES + (long) MAX_RATIO * requestBytes, MAX_BYTES);
+        this.budget = new UnpackBudget(budgetBytes);
     }
 
     UnpackBudget budget() {
         return budget;
+    }
+
+    /** Monotonic time, for the request quota. */
+    long nanoseconds() {
+        return time.nanoseconds();
+    }
+
+    /** The size of the whole budget. */
+    long budgetBytes() {
+        return budgetBytes;
+    }
+
+    /** Grants the budget again, because a batch that has used a part of it must be unpacked a second time. */
+    void renewBudget() {
+        budget = new UnpackBudget(budgetBytes);
     }
 
     /** Queues the task of one append, and returns whether the user has room for it. */

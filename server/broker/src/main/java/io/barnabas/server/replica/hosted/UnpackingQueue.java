@@ -9,38 +9,60 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the work that unpacks too much for a network thread. Each user's tasks run one at a time in their order, and users take
- * turns. So one user never has all threads. Thread-safe.
+ * Runs the work that unpacks too much for a network thread, and lets users take turns. A user's tasks begin in their order, and only a
+ * limited number of them are given to the executor at a time. So the task of another user waits behind that number at most. Thread-safe.
  */
 public final class UnpackingQueue {
     private final Executor threads;
-    /** The tasks by user. The first task of each user is running, or waits for a thread. */
-    @GuardedBy("this")
-    private final Map<Object, Queue<Runnable>> tasks = new HashMap<>();
+    private final int maxPerUser;
 
-    /** @param threads an executor with at least two threads */
-    public UnpackingQueue(Executor threads) {
-        this.threads = threads;
+    @GuardedBy("this")
+    private final Map<Object, Tasks> byUser = new HashMap<>();
+
+    private final AtomicInteger waiting = new AtomicInteger();
+
+    /** The unfinished tasks of one user. */
+    private static final class Tasks {
+        private final Queue<Runnable> heldBack = new ArrayDeque<>(1);
+        private int inExecutor;
     }
 
-    /** Runs the task after the user's earlier ones, unless the broker stops. The caller limits their number. */
+    /** @param maxPerUser the most threads that one user gets. With 1, each task of a user begins when its earlier ones have ended */
+    public UnpackingQueue(Executor threads, int maxPerUser) {
+        this.threads = threads;
+        this.maxPerUser = maxPerUser;
+    }
+
+    /** Runs the task in its user's turn, unless the broker stops. The caller limits the number of tasks. */
     public void execute(Object user, Runnable task) {
+        waiting.incrementAndGet();
         if (add(user, task)) {
             start(user, task);
         }
     }
 
+    /** The number of tasks that have not begun. */
+    int waiting() {
+        return waiting.get();
+    }
+
     private synchronized boolean add(Object user, Runnable task) {
-        Queue<Runnable> ofUser = tasks.computeIfAbsent(user, first -> new ArrayDeque<>());
-        ofUser.add(task);
-        return ofUser.size() == 1;
+        Tasks tasks = byUser.computeIfAbsent(user, first -> new Tasks());
+        if (tasks.inExecutor == maxPerUser) {
+            tasks.heldBack.add(task);
+            return false;
+        }
+        tasks.inExecutor++;
+        return true;
     }
 
     private void start(Object user, Runnable task) {
         Loop.tryExecute(threads, () -> {
+            waiting.decrementAndGet();
             try {
                 task.run();
             } finally {
@@ -53,11 +75,11 @@ public final class UnpackingQueue {
     }
 
     private synchronized @Nullable Runnable next(Object user) {
-        Queue<Runnable> ofUser = requireNonNull(tasks.get(user));
-        ofUser.remove();
-        if (ofUser.isEmpty()) {
-            tasks.remove(user);
+        Tasks tasks = requireNonNull(byUser.get(user));
+        Runnable next = tasks.heldBack.poll();
+        if (next == null && --tasks.inExecutor == 0) {
+            byUser.remove(user);
         }
-        return ofUser.peek();
+        return next;
     }
 }

@@ -63,7 +63,7 @@ class OrdersOverTheWireTest {
     @BeforeEach
     void start() throws Exception {
         broker = new TestBroker(logDir, Map.of());
-        links = new NettyBrokerLinks(1, PATIENCE_MS, id -> {}, Time.SYSTEM, endPoint -> ClientSecurity.PLAINTEXT);
+        links = new NettyBrokerLinks(1, 1, PATIENCE_MS, id -> {}, Time.SYSTEM, endPoint -> ClientSecurity.PLAINTEXT);
         link = links.open(SELF, new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", broker.port()), "1");
     }
 

@@ -56,7 +56,7 @@ class NetworkMetricsTest {
     void shouldCountEachByteOfALargeRequestOnce() {
         try (TestSocketServer broker = TestSocketServer.start();
                 TestClient client = broker.connect()) {
-            broker.server.metrics().register(metrics);
+            broker.server.metrics().register(metrics, List.of(), () -> 0);
             byte[] request = TestClient.produce(1, 900_000);
 
             client.send(request);
@@ -69,7 +69,7 @@ class NetworkMetricsTest {
     @Test
     void shouldCountConnectionsAndWhatTheyTransfer() {
         try (TestSocketServer broker = TestSocketServer.start()) {
-            broker.server.metrics().register(metrics);
+            broker.server.metrics().register(metrics, List.of(), () -> 0);
             byte[] request = TestClient.metadata(2);
             byte[] hello = TestClient.frame(
                     ApiKeys.API_VERSIONS,
@@ -126,7 +126,7 @@ class NetworkMetricsTest {
                 .with(ApiKeys.SASL_AUTHENTICATE, false, (context, request) -> new SaslAuthenticateHandler()
                         .handle(context, (SaslAuthenticateRequestData) request))
                 .start()) {
-            broker.server.metrics().register(metrics);
+            broker.server.metrics().register(metrics, List.of(), () -> 0);
 
             // When
             try (TestClient old = broker.connect();
@@ -160,7 +160,7 @@ class NetworkMetricsTest {
     void shouldBeIdleWithoutClients() {
         try (TestSocketServer broker = TestSocketServer.start()) {
             // Given
-            broker.server.metrics().register(metrics);
+            broker.server.metrics().register(metrics, List.of(), () -> 0);
 
             // When
             broker.server.metrics().update();
@@ -184,7 +184,7 @@ class NetworkMetricsTest {
         try (TestSocketServer broker = TestSocketServer.start()) {
             // Given
             NetworkMetrics network = broker.server.metrics();
-            network.register(metrics);
+            network.register(metrics, List.of(), () -> 0);
             connect(network, "staying");
             for (int i = 1; i < ProcessorMetrics.MAX_KINDS; i++) {
                 connect(network, "old-" + i).onClosed();

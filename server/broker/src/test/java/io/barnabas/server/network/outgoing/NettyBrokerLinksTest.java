@@ -74,7 +74,7 @@ class NettyBrokerLinksTest {
 
     private final BlockingQueue<Integer> refused = new LinkedBlockingQueue<>();
     private final NettyBrokerLinks links =
-            new NettyBrokerLinks(1, 2_000, refused::add, Time.SYSTEM, endPoint -> ClientSecurity.PLAINTEXT);
+            new NettyBrokerLinks(1, 1, 2_000, refused::add, Time.SYSTEM, endPoint -> ClientSecurity.PLAINTEXT);
 
     /** The result of a request. */
     private record Outcome(ApiMessage response, Runnable release, LinkException failure) {
@@ -140,7 +140,7 @@ class NettyBrokerLinksTest {
         NetworkTransport nio = NetworkTransport.nio();
         var transport = new NetworkTransport(nio.name(), nio.io(), nio.serverChannel(), Unopenable.class);
         try (var broken =
-                new NettyBrokerLinks(1, 2_000, id -> {}, Time.SYSTEM, to -> ClientSecurity.PLAINTEXT, transport)) {
+                new NettyBrokerLinks(1, 1, 2_000, id -> {}, Time.SYSTEM, to -> ClientSecurity.PLAINTEXT, transport)) {
             BrokerLink link =
                     broken.open(2, new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", 1), "1");
             Outcomes outcomes = new Outcomes();
@@ -215,7 +215,7 @@ class NettyBrokerLinksTest {
     @Test
     void shouldReportLastingFailuresButNoTimeOutsBesideAWorkingConnection() throws Exception {
         ManualTime time = new ManualTime();
-        try (var own = new NettyBrokerLinks(1, 2_000, id -> {}, time, to -> ClientSecurity.PLAINTEXT);
+        try (var own = new NettyBrokerLinks(1, 1, 2_000, id -> {}, time, to -> ClientSecurity.PLAINTEXT);
                 ScriptedPeer peer = new ScriptedPeer(NettyBrokerLinksTest::shutDown)) {
             // Given
             var working = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", peer.port());
@@ -245,7 +245,7 @@ class NettyBrokerLinksTest {
     void shouldReportAPeerThatClosesEachConnectionUntilItResponds() throws Exception {
         ManualTime time = new ManualTime();
         AtomicBoolean repaired = new AtomicBoolean();
-        try (var own = new NettyBrokerLinks(1, 2_000, id -> {}, time, to -> ClientSecurity.PLAINTEXT);
+        try (var own = new NettyBrokerLinks(1, 1, 2_000, id -> {}, time, to -> ClientSecurity.PLAINTEXT);
                 ScriptedPeer peer = new ScriptedPeer(request -> repaired.get() ? shutDown(request) : new byte[0])) {
             // Given
             var endPoint = new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "127.0.0.1", peer.port());
@@ -374,7 +374,7 @@ class NettyBrokerLinksTest {
         for (NetworkTransport transport : List.of(NetworkTransport.best(), NetworkTransport.nio())) {
             refused.clear();
             try (NettyBrokerLinks some = new NettyBrokerLinks(
-                    1, 2_000, refused::add, Time.SYSTEM, endPoint -> ClientSecurity.PLAINTEXT, transport)) {
+                    1, 1, 2_000, refused::add, Time.SYSTEM, endPoint -> ClientSecurity.PLAINTEXT, transport)) {
                 BrokerLink link =
                         some.open(2, new EndPoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "localhost", port), "1");
                 Outcomes outcomes = new Outcomes();

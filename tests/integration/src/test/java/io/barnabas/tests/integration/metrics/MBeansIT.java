@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -158,8 +159,9 @@ class MBeansIT {
     }
 
     private static void startAndLoad(Product product) {
-        Map<String, String> environment = PORTS.get(product).environment(product);
-        // Ours has at most one network thread for two processors.
+        Map<String, String> environment = new HashMap<>(PORTS.get(product).environment(product));
+        // Both get one network thread. Ours would have more on a larger machine.
+        environment.put("JAVA_TOOL_OPTIONS", "-XX:ActiveProcessorCount=2");
         BrokerOfProduct broker =
                 BrokerOfProduct.start(product, directory(product), environment, "num.network.threads=1");
         BROKERS.add(broker);

@@ -54,7 +54,8 @@ class ReportersIT {
     void start(@TempDir Path work) throws Exception {
         csv = work.resolve("csv");
         Map<String, String> environment = new HashMap<>(PluginJars.examples(work));
-        environment.put("JDK_JAVA_OPTIONS", "-Djava.rmi.server.hostname=127.0.0.1");
+        // With two processors, our broker has one network thread too.
+        environment.put("JDK_JAVA_OPTIONS", "-Djava.rmi.server.hostname=127.0.0.1 -XX:ActiveProcessorCount=2");
         broker = BrokerOfProduct.start(
                 product(),
                 work,

@@ -1,6 +1,7 @@
 package io.barnabas.tests.integration.storage;
 
 import static io.barnabas.tests.integration.BrokerCluster.FOUR_NETWORK_THREADS;
+import static io.barnabas.tests.integration.BrokerCluster.ONE_NETWORK_THREAD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,7 +41,6 @@ class HangingDiskIT {
     private static final String HANGS = " hangs: its disk has made no progress";
     private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     private static final int RECORDS = 200;
-    private static final String ONE_NETWORK_THREAD = "num.network.threads=1";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;

@@ -42,7 +42,10 @@ class HangingReadIT {
 
     @Test
     void shouldServeOtherClientsAndOtherPartitionsOfTheSameFetch() throws Exception {
-        try (LocalCluster cluster = LocalCluster.started(work, "num.network.threads=1", "log.segment.bytes=50000")) {
+        try (LocalCluster cluster = new LocalCluster(work, Map.of("KAFKA_OPTS", "-XX:ActiveProcessorCount=2"))) {
+            // With two processors, all connections share one network thread.
+            cluster.startZooKeeper();
+            cluster.startBroker("log.segment.bytes=50000");
             Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrap());
             try (Admin admin = Admin.create(settings);
                     var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
