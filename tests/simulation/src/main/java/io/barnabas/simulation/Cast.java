@@ -31,6 +31,7 @@ final class Cast {
     private final List<SimApplication> transfers = new ArrayList<>();
     private final List<SimApplication> processors = new ArrayList<>();
     private final List<Supervisor<?>> members = new ArrayList<>();
+    private final boolean compresses;
     private ConsumerCast consumerCast;
     private ShareCast shareCast;
     private BalancerCast balancer;
@@ -44,8 +45,10 @@ final class Cast {
     /**
      * @param nodes supplies the node ids for clients
      * @param plain partitions that are written without transactions
+     * @param compresses see {@link SimProducer#useCompression}
      */
-    Cast(SimulatedCluster cluster, IntSupplier nodes, List<TopicPartition> plain) {
+    Cast(SimulatedCluster cluster, IntSupplier nodes, List<TopicPartition> plain, boolean compresses) {
+        this.compresses = compresses;
         this.cluster = cluster;
         this.nodes = nodes;
         this.plain = plain;
@@ -73,6 +76,9 @@ final class Cast {
                 partitions,
                 paceMs,
                 cluster.witness());
+        if (compresses) {
+            producer.useCompression();
+        }
         producers.add(producer);
         return producer;
     }

@@ -82,7 +82,7 @@ final class HarmlessScenario {
     private Result run() {
         SimAdmin admin = startCluster();
         DelaysAreHarmless rules = cluster.checker().addHarmless(cluster.network());
-        Cast cast = new Cast(cluster, this::clientNode, partitions);
+        Cast cast = new Cast(cluster, this::clientNode, partitions, false);
         List<SimProducer> producers = new ArrayList<>();
         for (int acks : ACKS) {
             SimProducer producer = cast.addProducer(

@@ -127,6 +127,11 @@ public final class Scenario {
         this.cuts = Cuts.isIn(seed) && !calm ? new Cuts(cluster, seed) : null;
     }
 
+    /** Whether the plain producers compress: in twenty seeds without other features, and in a third of all seeds after the first thousand. */
+    private static boolean compresses(long seed) {
+        return seed < 1_000 ? seed >= 180 && seed < 200 : Math.floorMod(seed, 3L) == 1;
+    }
+
     private static Clients clients(long seed) {
         return switch (Math.floorMod(seed, 16)) {
             case 4, 6 -> Clients.NEW;
@@ -392,7 +397,7 @@ public final class Scenario {
         List<TopicPartition> orders = partitions("orders", 2);
         List<TopicPartition> plain = new ArrayList<>(orders);
         plain.addAll(partitions("events", 1));
-        cast = new Cast(cluster, this::clientNode, plain);
+        cast = new Cast(cluster, this::clientNode, plain, compresses(seed));
         cast.addProducer(plain);
         if (transactional) {
             cast.addTransactions(

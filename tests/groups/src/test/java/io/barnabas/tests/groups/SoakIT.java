@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -50,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Injects random {@link Faults} into four brokers and three ZooKeeper servers, while the balancer empties and fills brokers. A plain, a
- * tiered and an encrypted topic each have a producer, a consumer group and a share group. The replicas of a compacted topic are
+ * tiered, an encrypted and a compressed topic each have a producer, a consumer group and a share group. The replicas of a compacted topic are
  * compared. The logs and the list of stalls stay in {@code target/soak}, also after a success.
  */
 @Tag("soak")
@@ -65,12 +66,27 @@ class SoakIT {
     private static final String PLAIN = "orders";
     private static final String TIERED = "history";
     private static final String ENCRYPTED = "secrets";
+    private static final String COMPRESSED = "clicks";
     private static final String COMPACTED = "customers";
     private static final List<String> TOPICS = List.of(
-            PLAIN, TIERED, ENCRYPTED, COMPACTED, GroupCluster.OFFSETS, "__share_group_state", "__remote_log_metadata");
+            PLAIN,
+            TIERED,
+            ENCRYPTED,
+            COMPRESSED,
+            COMPACTED,
+            GroupCluster.OFFSETS,
+            "__share_group_state",
+            "__remote_log_metadata");
 
     /** Some faults restart all brokers one after the other, which takes over a minute on a busy machine. */
     private static final Map<String, String> PATIENT = Map.of("delivery.timeout.ms", "240000");
+
+    /** Batches of about 60 KB, which the brokers validate and compress again on other threads than their network threads. */
+    private static final Map<String, String> LARGE_BATCHES = Map.of(
+            "compression.type", "lz4",
+            "linger.ms", "2000",
+            "batch.size", "500000",
+            "interceptor.classes", PaddingInterceptor.class.getName());
 
     /** The key of each record, after the byte with its length. Encrypted bytes are too few to match that by chance. */
     private static final Pattern READABLE_KEY = Pattern.compile("\nkey-\\d");
@@ -165,6 +181,7 @@ class SoakIT {
                 100,
                 Map.of("remote.storage.enable", "true", "segment.bytes", "20000", "local.retention.bytes", "50000"));
         startLoad(ENCRYPTED, 3, 100, Map.of("barnabas.encryption", "true", "segment.bytes", "200000"));
+        startLoad(COMPRESSED, 3, 60, Map.of("compression.type", "zstd"));
         admin.create(COMPACTED, 3, REPLICAS, SteadyTable.TOPIC_SETTINGS);
         table = new SteadyTable(cluster.bootstrap(), PATIENT, COMPACTED);
         awaitWhole();
@@ -207,9 +224,13 @@ class SoakIT {
     private Load startLoad(String topic, int partitions, int perSecond, Map<String, String> settings) {
         admin.create(topic, partitions, REPLICAS, settings);
         String bootstrap = cluster.bootstrap();
+        Map<String, String> ofProducer = new HashMap<>(PATIENT);
+        if (topic.equals(COMPRESSED)) {
+            ofProducer.putAll(LARGE_BATCHES);
+        }
         Load load = new Load(
                 topic,
-                SteadyProducer.apache(bootstrap, PATIENT, topic, partitions, perSecond),
+                SteadyProducer.apache(bootstrap, ofProducer, topic, partitions, perSecond),
                 new SteadyGroup(bootstrap, topic.equals(PLAIN) ? "readers" : "readers-" + topic, topic, 2),
                 new SteadyShareGroup(admin.admin(), bootstrap, topic, partitions));
         loads.add(load);

@@ -9,6 +9,7 @@ import io.barnabas.common.message.ProduceRequestData.TopicProduceData;
 import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.simulation.world.SimNetwork;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,7 @@ public final class SimProducer extends SimClient {
     private long producerId = -1;
     private boolean stopping;
     private int keys;
+    private boolean compresses;
     private short acks = ACKS_ALL;
     private int requestTimeoutMs = TIMEOUT_MS;
     private int acksTimeoutMs = TIMEOUT_MS / 2;
@@ -76,6 +78,11 @@ public final class SimProducer extends SimClient {
     /** Gives the records the keys k0, k1 and so on. Without this they have none. */
     public void useKeys(int count) {
         keys = count;
+    }
+
+    /** Compresses the batches with several records. So requests that the broker validates on other threads mix with those that it does not. */
+    public void useCompression() {
+        compresses = true;
     }
 
     /** Writes with acks=0, 1, or -1 for all. The first two are without idempotence. */
@@ -226,7 +233,8 @@ public final class SimProducer extends SimClient {
     }
 
     private ProduceRequestData request(Stream stream, Batch batch) {
-        RecordBatchBuilder records = new RecordBatchBuilder(Compression.NONE);
+        RecordBatchBuilder records = new RecordBatchBuilder(
+                compresses && batch.records > 1 ? Compression.of(CompressionType.LZ4) : Compression.NONE);
         if (acks == ACKS_ALL) {
             records.producerState(producerId, (short) 0, batch.sequence);
         }
