@@ -344,7 +344,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The request threads of {{ $labels.instance }} are idle only {{ $value | humanizePercentage }} of the time"
-          description: "Requests wait. Larger batches of the clients help most: linger.ms and batch.size of producers, fetch.min.bytes of consumers."
+          description: >-
+            Requests wait for the network threads, for the threads that validate compressed batches, or for those that write to a slow disk.
+            top -H shows which threads are busy, and docs/sizing.md says what helps under "Threads and processors".
+
+      - alert: KafkaNetworkThreadBusy
+        expr: >-
+          min by (job, instance) (kafka_network_processor_idle_percent) < 0.1
+          unless on (job, instance) kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent < 0.2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "One network thread of {{ $labels.instance }} is idle only {{ $value | humanizePercentage }} of the time, while others have time"
+          description: >-
+            All connections of that thread wait. Usually a single client sends very many small requests:
+            bin/kafka-clients.sh --bootstrap-server HOST:9092 shows it. Give that client larger batches, or a quota.
 
       - alert: KafkaCertificateExpires
         expr: min by (job, instance, listener) (kafka_certificate_expiry_timestamp_seconds) - time() < 14 * 86400

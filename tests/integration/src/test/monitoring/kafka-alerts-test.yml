@@ -27,6 +27,9 @@ tests:
       - {series: 'kafka_server_replicamanager_refusedproducerids_total{job="kafka",instance="b2"}', values: 0+1x60}
       - {series: 'kafka_server_replicamanager_refusedcoordinatorstate_total{job="kafka",instance="b3"}', values: 0+1x60}
       - {series: 'kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{job="kafka",instance="b2"}', values: 0.1+0x60}
+      - {series: 'kafka_network_processor_idle_percent{job="kafka",instance="b2",networkProcessor="0"}', values: 0.05+0x60}
+      - {series: 'kafka_network_processor_idle_percent{job="kafka",instance="b3",networkProcessor="0"}', values: 0.05+0x60}
+      - {series: 'kafka_network_processor_idle_percent{job="kafka",instance="b3",networkProcessor="1"}', values: 0.9+0x60}
       - {series: 'kafka_log_logmanager_offlinelogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_logmanager_hanginglogdirectorycount{job="kafka",instance="b2"}', values: 1+0x60}
       - {series: 'kafka_log_logmanager_straylogcount{job="kafka",instance="b2"}', values: 1+0x60}
@@ -90,6 +93,7 @@ tests:
           - {labels: '{alertname="KafkaDeadLettersNotWritten"}', value: 1}
           - {labels: '{alertname="KafkaRefusalsForLackOfHeap"}', value: 2}
           - {labels: '{alertname="KafkaRequestThreadsBusy"}', value: 1}
+          - {labels: '{alertname="KafkaNetworkThreadBusy"}', value: 1}
           - {labels: '{alertname="KafkaCertificateExpires"}', value: 1}
           - {labels: '{alertname="ZooKeeperServerDown"}', value: 1}
           - {labels: '{alertname="ZooKeeperQuorumLost"}', value: 1}
