@@ -12,6 +12,7 @@ import socket
 import subprocess
 import threading
 import time
+from pathlib import Path
 
 import limit
 import loads
@@ -20,6 +21,7 @@ from servers import REPO, Apache, Process, ZooKeeper, free_port, wait_for
 
 ROUND_TRIPS_MS = (2, 20)
 PARTITIONS = (1, 100)
+CONGESTION_CONTROLS = ("cubic", "bbr")
 DEVICE = "far"
 # A connection to FAR arrives at NEAR, over the link.
 NEAR, FAR = "192.0.2.1", "192.0.2.2"
@@ -34,6 +36,31 @@ TUNED_SOCKETS = "socket.send.buffer.bytes=-1\nsocket.receive.buffer.bytes=-1\nre
 
 
 def run(bench):
+    with distant_brokers(bench) as (program, producer):
+        for round_trip_ms in ROUND_TRIPS_MS:
+            with link(program, round_trip_ms):
+                for partitions in PARTITIONS:
+                    measure(bench, producer, round_trip_ms, partitions)
+
+
+def run_congestion(bench):
+    """The load that suffers most from distance, with each congestion control. A new topic gets new connections, which use the new one."""
+    available = Path("/proc/sys/net/ipv4/tcp_available_congestion_control").read_text().split()
+    if missing := [control for control in CONGESTION_CONTROLS if control not in available]:
+        raise loads.Skipped(f"its loads, which need the kernel's module tcp_{missing[0]}")
+    round_trip_ms, volume = max(ROUND_TRIPS_MS), bench.options.megabytes * 1_000_000
+    with distant_brokers(bench) as (program, producer), link(program, round_trip_ms):
+        for control in CONGESTION_CONTROLS:
+            bench.note(control)
+            subprocess.run(["ip", "route", "replace", FAR, "dev", DEVICE, "congctl", control], check=True)
+            figure = f"round trip of {round_trip_ms} ms, one partition, by congestion control: {control.upper()}, MB per second"
+            with topic(bench.products, control, ["1:2:3"]) as name:
+                bench.rounds(lambda cluster, _: {figure: fill(producer, cluster, name, "all", volume)})
+
+
+@contextlib.contextmanager
+def distant_brokers(bench):
+    """Starts the clusters and warms them up. Yields the program of the link, and the producer."""
     with contextlib.ExitStack() as cleanup:
         try:
             cleanup.enter_context(network_namespace())
@@ -50,10 +77,7 @@ def run(bench):
                 cluster.start()
                 with topic([cluster], "warm-up", ["1:2:3"]) as name:
                     producer.latency(cluster, name, "all", 1024, rate=2000, seconds=2 + bench.options.megabytes // 5)
-        for round_trip_ms in ROUND_TRIPS_MS:
-            with link(program, round_trip_ms):
-                for partitions in PARTITIONS:
-                    measure(bench, producer, round_trip_ms, partitions)
+        yield program, producer
 
 
 @contextlib.contextmanager

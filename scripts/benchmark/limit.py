@@ -73,9 +73,9 @@ def request(api_key, version, body):
     return struct.pack(">i", len(header) + len(body)) + header + body
 
 
-def partition_0_of(topic):
+def partition_of(topic, partition=0):
     """The start of a list of topics with one partition, in requests and in responses."""
-    return struct.pack(f">ih{len(topic)}sii", 1, len(topic), topic.encode(), 1, 0)
+    return struct.pack(f">ih{len(topic)}sii", 1, len(topic), topic.encode(), 1, partition)
 
 
 class Produce:
@@ -84,13 +84,13 @@ class Produce:
     mode = "produce"
     in_flight = PRODUCE_IN_FLIGHT
 
-    def __init__(self, topic, batches):
+    def __init__(self, topic, batches, partition=0):
         self.topic = topic
         self.records = records_of(batches[0])
         self.batch_bytes = len(batches[0])
-        self.requests = [request(0, 7, struct.pack(">hhi", -1, -1, 30_000) + partition_0_of(topic)
+        self.requests = [request(0, 7, struct.pack(">hhi", -1, -1, 30_000) + partition_of(topic, partition)
                                  + struct.pack(">i", len(batch)) + batch) for batch in batches]
-        self.error_position = 8 + len(partition_0_of(topic))
+        self.error_position = 8 + len(partition_of(topic))
         self.response_bytes = self.error_position + struct.calcsize(">hqqqi")
 
 
@@ -105,11 +105,11 @@ class Consume:
         self.batch_bytes = batches * written.batch_bytes
         self.requests = [self.fetch(batch * written.records)
                          for batch in range(0, len(written.requests) - batches + 1, batches)] * passes
-        self.error_position = 8 + struct.calcsize(">ihi") + len(partition_0_of(self.topic))
+        self.error_position = 8 + struct.calcsize(">ihi") + len(partition_of(self.topic))
         self.response_bytes = self.error_position + struct.calcsize(">hqqqiii") + self.batch_bytes
 
     def fetch(self, offset):
-        return request(1, 11, struct.pack(">iiiibii", -1, 500, 1, 50 << 20, 0, 0, -1) + partition_0_of(self.topic)
+        return request(1, 11, struct.pack(">iiiibii", -1, 500, 1, 50 << 20, 0, 0, -1) + partition_of(self.topic)
                        + struct.pack(">iqqi", -1, offset, -1, self.batch_bytes) + struct.pack(">ih", 0, 0))
 
 
