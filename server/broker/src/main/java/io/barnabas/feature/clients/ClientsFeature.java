@@ -16,6 +16,7 @@ import io.barnabas.server.handler.PrivateHandler;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestObserver;
+import io.barnabas.server.threads.ThreadCounts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -25,9 +26,8 @@ public final class ClientsFeature implements Feature {
     private final Metrics metrics;
 
     public ClientsFeature(FeatureContext context) {
-        // There are as many network threads as validators, or one fewer.
         tracker = new ClientTracker(
-                context.executors().validators().count(), context.metadataCache()::image, context.time());
+                ThreadCounts.of(context.config()).network(), context.metadataCache()::image, context.time());
         metrics = context.metrics();
     }
 
