@@ -8,6 +8,7 @@ import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.Authorizer.Audit;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.sasl.SaslServerAuthenticator;
+import java.net.InetAddress;
 import java.util.concurrent.Executor;
 
 /**
@@ -22,7 +23,12 @@ public interface RequestContext extends AuthorizableRequest {
 
     /** The user whose limits apply. Anonymous ones are told apart by their address. */
     static Object userOf(RequestContext context) {
-        return context.principal().equals(KafkaPrincipal.ANONYMOUS) ? context.clientAddress() : context.principal();
+        return userOf(context.principal(), context.clientAddress());
+    }
+
+    /** Like {@link #userOf(RequestContext)}, for a connection. */
+    static Object userOf(KafkaPrincipal principal, InetAddress address) {
+        return principal.equals(KafkaPrincipal.ANONYMOUS) ? address : principal;
     }
 
     /** The client's number for this request. */

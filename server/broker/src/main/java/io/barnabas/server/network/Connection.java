@@ -8,6 +8,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.ClientInformation;
+import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.network.listener.AcceptGate;
 import io.barnabas.server.network.listener.ListenerEndpoint;
 import io.barnabas.server.network.memory.ConnectionMemory;
@@ -20,6 +21,7 @@ import io.barnabas.server.network.response.FlushState;
 import io.barnabas.server.network.response.UnsentResponses;
 import io.barnabas.server.quota.ClientQuotas;
 import io.barnabas.server.security.Authorizer;
+import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -346,7 +348,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
 
     /** Switches to the client's memory pools when its principal is known for the first time. No later frame has begun. */
     void onAuthenticated() {
-        memory.use(services.memory().ofClient(gate.principal()), gate.principal());
+        KafkaPrincipal user = gate.principal();
+        memory.use(services.memory().ofClient(user), user, RequestContext.userOf(user, clientAddress()));
         if (channel.pipeline().get(LoginMemory.Share.class) != null) {
             channel.pipeline().remove(LoginMemory.Share.class);
         }

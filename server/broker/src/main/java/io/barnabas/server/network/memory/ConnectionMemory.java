@@ -23,14 +23,18 @@ public final class ConnectionMemory implements FrameMemory {
 
     public ConnectionMemory(MemoryPools.Halves pools, Runnable wakeUp) {
         this.wakeUp = wakeUp;
-        use(pools, KafkaPrincipal.ANONYMOUS);
+        use(pools, KafkaPrincipal.ANONYMOUS, KafkaPrincipal.ANONYMOUS);
     }
 
-    /** Changes the pools. Call it only between two frames. */
-    public void use(MemoryPools.Halves newPools, KafkaPrincipal user) {
+    /**
+     * Changes the pools. Call it only between two frames.
+     *
+     * @param turn see {@link MemoryLease#turn}
+     */
+    public void use(MemoryPools.Halves newPools, KafkaPrincipal user, Object turn) {
         pools = newPools;
-        usual = new MemoryLease(pools.usual(), user, wakeUp);
-        large = new MemoryLease(pools.large(), user, wakeUp);
+        usual = new MemoryLease(pools.usual(), user, turn, wakeUp);
+        large = new MemoryLease(pools.large(), user, turn, wakeUp);
         ofArrivingFrame = usual;
     }
 

@@ -12,6 +12,8 @@ public final class MemoryLease {
     long wantedBytes;
 
     final KafkaPrincipal user;
+    /** Equal for the leases that share a turn while they wait: those of a user, or of the anonymous clients of one address. */
+    final Object turn;
 
     private final RequestMemory memory;
     private final Runnable wakeUp;
@@ -24,7 +26,8 @@ public final class MemoryLease {
      *
      * @param wakeUp called, on any thread, when memory that was refused has been granted
      */
-    MemoryLease(RequestMemory memory, KafkaPrincipal user, Runnable wakeUp) {
+    MemoryLease(RequestMemory memory, KafkaPrincipal user, Object turn, Runnable wakeUp) {
+        this.turn = turn;
         this.user = user;
         this.memory = memory;
         this.wakeUp = wakeUp;

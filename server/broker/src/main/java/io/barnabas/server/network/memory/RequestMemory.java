@@ -5,6 +5,9 @@ import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *       KiB of a larger request are not counted either.
  *   <li>A larger request reserves memory step by step while its bytes arrive, as long as half of the memory is free. After that it
  *       reserves its whole size at once. Otherwise slow senders would fill the memory with parts of requests, and all wait for the rest.
- *       If there is no memory, its connection stops reading and waits in a queue.
+ *       If there is no memory, its connection stops reading and waits in a queue. Users take turns there, so that one
+ *       whose many requests wait for a busy thread or a slow disk does not hold up the others.
  *   <li>The first connection in the queue may exceed the capacity, one at a time, until it has released its memory or
  *       the capacity suffices again. So a partly read request can always be completed. At most the capacity plus one
  *       request of the maximum size is in use.
@@ -39,8 +43,9 @@ public final class RequestMemory {
     private final Meter depletedNs = new Meter("time", TimeUnit.NANOSECONDS);
     private final AtomicLong used = new AtomicLong();
 
+    /** The waiting leases by {@link MemoryLease#turn}. The first user is served next, and then moves to the end. */
     @GuardedBy("queue")
-    private final ArrayDeque<MemoryLease> queue = new ArrayDeque<>();
+    private final Map<Object, Queue<MemoryLease>> queue = new LinkedHashMap<>();
 
     private volatile int waiting;
     private volatile @Nullable MemoryLease overdraft;
@@ -89,7 +94,8 @@ public final class RequestMemory {
     /** Whether a connection of another user waits. */
     boolean hasWaitingExcept(KafkaPrincipal user) {
         synchronized (queue) {
-            return queue.stream().anyMatch(lease -> !lease.user.equals(user));
+            return queue.values().stream()
+                    .anyMatch(leases -> !leases.element().user.equals(user));
         }
     }
 
@@ -133,7 +139,8 @@ public final class RequestMemory {
                         firstWaitsSinceNs = time.nanoseconds();
                     }
                     lease.wantedBytes = bytes;
-                    queue.add(lease);
+                    queue.computeIfAbsent(lease.turn, first -> new ArrayDeque<>(1))
+                            .add(lease);
                     return false;
                 }
                 overdraft = lease;
@@ -155,7 +162,11 @@ public final class RequestMemory {
     /** Forgets a lease that waits. */
     void cancel(MemoryLease lease) {
         synchronized (queue) {
-            if (queue.remove(lease)) {
+            Queue<MemoryLease> leases = queue.get(lease.turn);
+            if (leases != null && leases.remove(lease)) {
+                if (leases.isEmpty()) {
+                    queue.remove(lease.turn);
+                }
                 onRemoved();
             }
         }
@@ -175,7 +186,8 @@ public final class RequestMemory {
                 overdraft = null;
             }
             while (!queue.isEmpty()) {
-                MemoryLease first = queue.peek();
+                Queue<MemoryLease> leases = queue.values().iterator().next();
+                MemoryLease first = leases.element();
                 if (!tryAdd(first.wantedBytes)) {
                     if (overdraft != null) {
                         return;
@@ -183,7 +195,11 @@ public final class RequestMemory {
                     overdraft = first;
                     used.addAndGet(first.wantedBytes);
                 }
-                queue.remove();
+                leases.remove();
+                queue.remove(first.turn);
+                if (!leases.isEmpty()) {
+                    queue.put(first.turn, leases);
+                }
                 onRemoved();
                 first.onGranted();
             }

@@ -59,6 +59,21 @@ class RequestMemoryTest {
     }
 
     @Test
+    void shouldLetUsersTakeTurns() {
+        // Given
+        MemoryLease holder = lease("holder");
+        holder.reserve(101);
+        List.of("first", "second", "third").forEach(name -> lease(name).reserve(10));
+        new MemoryLease(memory, KafkaPrincipal.ANONYMOUS, "another address", () -> woken.add("other")).reserve(10);
+
+        // When
+        holder.release(101);
+
+        // Then
+        assertEquals(List.of("first", "other", "second", "third"), woken);
+    }
+
+    @Test
     void shouldTellWhetherAnotherUserWaits() {
         // Given
         lease("holder").reserve(101);
@@ -170,12 +185,13 @@ class RequestMemoryTest {
     }
 
     private MemoryLease lease(String name) {
-        return new MemoryLease(memory, KafkaPrincipal.ANONYMOUS, () -> woken.add(name));
+        return new MemoryLease(memory, KafkaPrincipal.ANONYMOUS, "one address", () -> woken.add(name));
     }
 
     private final class Upload {
         private final int size;
-        private final MemoryLease lease = new MemoryLease(memory, KafkaPrincipal.ANONYMOUS, this::onGranted);
+        private final MemoryLease lease =
+                new MemoryLease(memory, KafkaPrincipal.ANONYMOUS, "one address", this::onGranted);
         private int held;
         private int refused;
         private boolean granted;
