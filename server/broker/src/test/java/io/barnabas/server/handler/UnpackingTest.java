@@ -114,6 +114,11 @@ class UnpackingTest {
                     }
 
                     @Override
+                    public void onDequeued() {
+                        timedSteps.set(0);
+                    }
+
+                    @Override
                     public RequestQuota quota() {
                         return new RequestQuota() {
                             @Override
@@ -322,6 +327,9 @@ class UnpackingTest {
 
     @Test
     void shouldCountTheTimeOfAValidatorAgainstTheQuota() {
+        // Given the wait for the validator, which does not count
+        timedSteps.set(1);
+
         // When
         produce("alice", "t", random("gzip", 10_000)).awaited();
 

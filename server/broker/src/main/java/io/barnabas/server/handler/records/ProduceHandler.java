@@ -160,7 +160,10 @@ public final class ProduceHandler implements RequestHandler<ProduceRequestData> 
         operation.validateSchemas(schemaIds);
         ValidationPool pool = unpacking.withinBudget();
         if (pool.isExpensive(operation) && context.tryPause()) {
-            pool.validate(operation, () -> context.resume(() -> replicaManager.appendRecords(operation)));
+            pool.validate(
+                    operation,
+                    context::onDequeued,
+                    () -> context.resume(() -> replicaManager.appendRecords(operation)));
         } else {
             replicaManager.appendRecords(operation);
         }

@@ -39,7 +39,7 @@ public abstract class TimedRequest implements ObservedRequest {
         processedNs = nowNs;
     }
 
-    /** Ends the queue time when the request gets a plugin's thread. */
+    /** Ends the queue time when the request gets a plugin's thread, or one that validates it. */
     public final void onDequeued() {
         long nowNs = time.nanoseconds();
         onBegin(beginNs - queuedNs, nowNs);

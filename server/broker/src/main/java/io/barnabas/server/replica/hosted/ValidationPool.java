@@ -62,11 +62,13 @@ public final class ValidationPool {
     /**
      * Validates the request's expensive batches when its user has its turn, unless the broker stops.
      *
-     * @param done called on a thread of the pool
+     * @param begun called on a thread of the pool before the work
+     * @param done called there after it
      */
-    public void validate(ProduceOperation operation, Runnable done) {
+    public void validate(ProduceOperation operation, Runnable begun, Runnable done) {
         queue.execute(operation.user(), () -> {
             try {
+                begun.run();
                 validateWithinLimits(operation);
             } finally {
                 done.run();
