@@ -358,7 +358,8 @@ groups:
           summary: "One network thread of {{ $labels.instance }} is idle only {{ $value | humanizePercentage }} of the time, while others have time"
           description: >-
             All connections of that thread wait. Usually a single client sends very many small requests:
-            bin/kafka-clients.sh --bootstrap-server HOST:9092 shows it. Give that client larger batches, or a quota.
+            bin/kafka-clients.sh --bootstrap-server HOST:9092 shows it. Give that client larger batches, or limit it with the quota
+            producer_byte_rate or request_percentage (docs/security/quotas.md).
 
       - alert: KafkaCertificateExpires
         expr: min by (job, instance, listener) (kafka_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
