@@ -79,7 +79,7 @@ class DynamicConfigIT {
 
     /** Checks that a per-broker change affects only that broker, and that the tool describes it. */
     private void followOne() {
-        alter(2, "--entity-name", "1", "--add-config", "message.max.bytes=500,num.io.threads=4");
+        alter(2, "--entity-name", "1", "--add-config", "message.max.bytes=500,background.threads=8");
         awaitSend(0, "RecordTooLargeException");
         assertEquals("", send(1, 1_000));
         List<String> described = configs(2, 0, "--describe", "--entity-name", "1");
@@ -90,10 +90,10 @@ class DynamicConfigIT {
         Await.until(
                 "the broker warns about a setting without effect",
                 LIMIT,
-                () -> cluster.broker(1).transcript().contains("not supported by this broker: [num.io.threads]"),
+                () -> cluster.broker(1).transcript().contains("not supported by this broker: [background.threads]"),
                 cluster::state);
         configs(1, 1, "--alter", "--entity-name", "1", "--add-config", "listeners=PLAINTEXT://:1");
-        alter(1, "--entity-name", "1", "--delete-config", "message.max.bytes,num.io.threads");
+        alter(1, "--entity-name", "1", "--delete-config", "message.max.bytes,background.threads");
         awaitSend(0, "");
     }
 
