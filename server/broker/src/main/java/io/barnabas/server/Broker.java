@@ -54,6 +54,7 @@ import io.barnabas.server.handler.AutoTopicCreation;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.RequestHandlers;
 import io.barnabas.server.handler.RequestObserver;
+import io.barnabas.server.handler.admin.ControllerOrderHandler;
 import io.barnabas.server.handler.config.ConfigAlteration;
 import io.barnabas.server.handler.records.ProduceHandler;
 import io.barnabas.server.link.BrokerClient;
@@ -320,15 +321,8 @@ public final class Broker {
                 ports.plugins().brokerConfigPolicy(dynamicConfig::current),
                 features.collect(Feature::configChecks));
         all.addAll(CoreHandlers.of(
-                brokerId,
-                clusterId,
-                services,
-                ports.executors(),
-                checks,
-                sessions,
-                ports.schemaIds(),
-                unpacking,
-                localBroker));
+                brokerId, clusterId, services, ports.executors(), checks, sessions, ports.schemaIds(), unpacking));
+        all.addAll(ControllerOrderHandler.all(localBroker));
         return all;
     }
 

@@ -5,12 +5,10 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.fetch.FetchSessions;
 import io.barnabas.server.handler.ApiServices;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.handler.admin.AlterReplicaLogDirsHandler;
-import io.barnabas.server.handler.admin.ControllerOrderHandler;
 import io.barnabas.server.handler.admin.ControllerRequestHandler;
 import io.barnabas.server.handler.admin.CreatePartitionsHandler;
 import io.barnabas.server.handler.admin.CreateTopicsHandler;
@@ -54,13 +52,12 @@ public final class CoreHandlers {
     private CoreHandlers() {}
 
     /**
-     * Creates the handlers, except that of ApiVersions.
+     * Creates the handlers, except those of ApiVersions and of the controller's orders.
      *
      * @param configChecks may veto changes of settings
      * @param sessions the fetch sessions
      * @param schemaIds the ids that a schema registry knows
      * @param unpacking see {@link #unpacking}
-     * @param localBroker carries out the orders of another broker's controller
      */
     public static List<RequestHandler<?>> of(
             int brokerId,
@@ -70,14 +67,12 @@ public final class CoreHandlers {
             ConfigAlteration.Checks configChecks,
             FetchSessions sessions,
             SchemaIds schemaIds,
-            ProduceHandler.Unpacking unpacking,
-            LocalBroker localBroker) {
+            ProduceHandler.Unpacking unpacking) {
         List<RequestHandler<?>> handlers =
                 new ArrayList<>(partitions(services, executors, sessions, schemaIds, unpacking));
         handlers.addAll(cluster(clusterId, services));
         handlers.addAll(configs(brokerId, services, executors.slowWork(), configChecks));
         handlers.addAll(security(services));
-        handlers.addAll(ControllerOrderHandler.all(localBroker));
         handlers.addAll(ControllerRequestHandler.all(services.controller()));
         handlers.addAll(ControllerRequestHandler.reassignments(services.controller()));
         return handlers;

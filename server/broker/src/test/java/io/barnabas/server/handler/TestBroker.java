@@ -39,6 +39,7 @@ import io.barnabas.server.config.keys.QuotaConfigs;
 import io.barnabas.server.controlplane.LocalBroker;
 import io.barnabas.server.fetch.FetchSessionCache;
 import io.barnabas.server.fetch.FetchSessions;
+import io.barnabas.server.handler.admin.ControllerOrderHandler;
 import io.barnabas.server.handler.config.ConfigAlteration;
 import io.barnabas.server.levels.ClusterFeatures;
 import io.barnabas.server.link.BrokerLinks;
@@ -210,8 +211,8 @@ public final class TestBroker implements AutoCloseable {
                 new ConfigAlteration.Checks(null, null, features.collect(Feature::configChecks)),
                 new FetchSessions(sessionCache, replicaManager::topicName, Time.SYSTEM::milliseconds),
                 schemaIds,
-                CoreHandlers.unpacking(context.executors(), replicaManager, Time.SYSTEM),
-                new LocalBroker(replicaManager, controllerThread)));
+                CoreHandlers.unpacking(context.executors(), replicaManager, Time.SYSTEM)));
+        served.addAll(ControllerOrderHandler.all(new LocalBroker(replicaManager, controllerThread)));
         features.all().forEach(feature -> feature.start(services));
         handlers = new RequestHandlers(
                 served, Authorizer.ALLOW_ALL, RequestObserver.NONE, Auditor.NONE, quotas, null, levels::levels);
