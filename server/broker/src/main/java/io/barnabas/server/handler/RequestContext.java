@@ -153,7 +153,7 @@ public interface RequestContext extends AuthorizableRequest {
     boolean tryPause();
 
     /** Notes that a paused request has got its thread. The metrics count the time until now as its time in the queue, and not as work. */
-    default void onDequeued() {}
+    void onDequeued();
 
     /**
      * Runs the rest of the handler on the {@link #executor}, and then lets the connection go on. If the broker has begun to stop meanwhile,

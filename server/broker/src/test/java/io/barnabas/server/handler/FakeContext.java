@@ -269,6 +269,11 @@ public class FakeContext implements RequestContext {
     }
 
     @Override
+    public void onDequeued() {
+        // It measures no times.
+    }
+
+    @Override
     public void resume(Runnable rest) {
         executor().execute(rest);
     }

@@ -331,6 +331,11 @@ public final class ServerEnd implements SimConnection.End {
         }
 
         @Override
+        public void onDequeued() {
+            // The simulation has no metrics of requests.
+        }
+
+        @Override
         public void resume(Runnable rest) {
             Loop.tryExecute(loop, () -> {
                 if (!reading.getAsBoolean()) {
