@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The addresses a client starts from, as {@code bootstrap.servers} names them. */
 public final class BootstrapServers {
@@ -36,15 +37,22 @@ public final class BootstrapServers {
      * Returns the servers as nodes -1, -2 and so on. It skips names that cannot be resolved, with a warning.
      *
      * @param servers {@code host:port} each, or several as for {@link #split}; a scheme before the host is ignored
+     * @param canonical see {@link ClientConfigs#usesCanonicalNames}. TLS and Kerberos then use those names
      * @throws ConfigException when one is malformed or none is left
      */
-    public static List<Node> resolve(List<String> servers, ClientLogger log) {
+    public static List<Node> resolve(List<String> servers, boolean canonical, ClientLogger log) {
         List<Node> nodes = new ArrayList<>();
         for (String server : split(String.join(",", servers))) {
             Node node = parse(server, -1 - nodes.size());
-            if (isResolvable(node.host())) {
-                nodes.add(node);
-            } else {
+            try {
+                InetAddress[] addresses = InetAddress.getAllByName(node.host());
+                Stream<String> hosts = canonical
+                        ? Stream.of(addresses)
+                                .map(InetAddress::getCanonicalHostName)
+                                .distinct()
+                        : Stream.of(node.host());
+                hosts.forEachOrdered(host -> nodes.add(new Node(-1 - nodes.size(), host, node.port())));
+            } catch (UnknownHostException e) {
                 log.warn(
                         LOGGER,
                         "Couldn't resolve server " + server + " from bootstrap.servers as DNS resolution failed for "
@@ -55,15 +63,6 @@ public final class BootstrapServers {
             throw new ConfigException("No resolvable bootstrap urls given in bootstrap.servers");
         }
         return nodes;
-    }
-
-    private static boolean isResolvable(String host) {
-        try {
-            InetAddress.getByName(host);
-            return true;
-        } catch (UnknownHostException e) {
-            return false;
-        }
     }
 
     /** Reads {@code [scheme://]host:port}. An IPv6 address may stand in brackets. */

@@ -6,6 +6,7 @@ import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.ConfigProviders;
 import io.barnabas.common.config.Importance;
+import io.barnabas.common.config.Validators;
 import io.barnabas.common.security.ClientSecurity;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.Map;
 /** The settings that producer, consumer and admin client share, under Kafka's names. */
 public final class ClientConfigs {
     public static final String BOOTSTRAP_SERVERS = "bootstrap.servers";
+    public static final String DNS_LOOKUP = "client.dns.lookup";
     public static final String CLIENT_ID = "client.id";
     public static final String REQUEST_TIMEOUT_MS = "request.timeout.ms";
     public static final String RETRY_BACKOFF_MS = "retry.backoff.ms";
@@ -32,6 +34,9 @@ public final class ClientConfigs {
      */
     public static final String BOOTSTRAP_TIMEOUT_MS = "bootstrap.timeout.ms";
 
+    private static final String ALL_ADDRESSES = "use_all_dns_ips";
+    private static final String CANONICAL_NAMES = "resolve_canonical_bootstrap_servers_only";
+
     private ClientConfigs() {}
 
     /** The shared keys, with the defaults of one kind of client. */
@@ -42,6 +47,12 @@ public final class ClientConfigs {
                 BOOTSTRAP_SERVERS, List.of(), Importance.HIGH, "Where to start: host:port, comma separated."));
         keys.add(ConfigKey.string(
                 CLIENT_ID, clientId, Importance.MEDIUM, "The name brokers see in their logs and quotas."));
+        keys.add(ConfigKey.string(
+                        DNS_LOOKUP,
+                        ALL_ADDRESSES,
+                        Importance.MEDIUM,
+                        "Whether to replace aliases of bootstrap servers.")
+                .validatedBy(Validators.oneOf(ALL_ADDRESSES, CANONICAL_NAMES)));
         keys.add(milliseconds(REQUEST_TIMEOUT_MS, requestTimeoutMs, "How long an answer may take, in ms."));
         keys.add(duration(RETRY_BACKOFF_MS, 100, "The first wait before trying again, in ms."));
         keys.add(duration(RETRY_BACKOFF_MAX_MS, 1000, "The longest wait before trying again, in ms."));
@@ -104,6 +115,11 @@ public final class ClientConfigs {
     /** Returns a duration setting in ms. It is capped, so that a deadline computed from it cannot overflow. */
     public static long durationMs(Map<String, Object> values, String key) {
         return Durations.bounded((Long) values.get(key));
+    }
+
+    /** Whether {@link #DNS_LOOKUP} asks to replace the name of each bootstrap server by the canonical names of its addresses (KIP-235). */
+    public static boolean usesCanonicalNames(Map<String, ?> values) {
+        return values.get(DNS_LOOKUP) instanceof String lookup && lookup.trim().equals(CANONICAL_NAMES);
     }
 
     /** The addresses to start from. */

@@ -240,7 +240,7 @@ class SecureClientTest {
         ClientLogger log = new ClientLogger("");
         return new NetworkClient(
                 ClientConfigs.settings(values, 5),
-                BootstrapServers.resolve(List.of(broker.address()), log),
+                BootstrapServers.resolve(List.of(broker.address()), false, log),
                 new Metadata(300_000, new Backoff(100, 1000), false, log).onlyOnRequest(),
                 time,
                 log);

@@ -62,12 +62,19 @@ final class Examination {
     DirectConnection open(Server server, InetAddress address) throws IOException {
         DirectConnection connection = DirectConnection.open(server.at(address), timeoutMs, CLIENT_ID);
         try {
-            connection.protect(security, server.host());
+            connection.protect(security, hostOf(server, address));
             return connection;
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
         }
+    }
+
+    /** The name that TLS and Kerberos check, which {@code client.dns.lookup} can replace for a bootstrap server. */
+    private String hostOf(Server server, InetAddress address) {
+        return ClientConfigs.usesCanonicalNames(settings) && servers.contains(server)
+                ? address.getCanonicalHostName()
+                : server.host();
     }
 
     /** A connection that accepts all requests. */
@@ -76,7 +83,7 @@ final class Examination {
         try {
             connection.negotiate();
             if (security.login() != null) {
-                connection.logIn(security.login(), server.host());
+                connection.logIn(security.login(), hostOf(server, address));
             }
             return connection;
         } catch (IOException | RuntimeException e) {

@@ -122,7 +122,7 @@ public final class Admin implements AutoCloseable {
                 .onlyOnRequest();
         NetworkClient client = new NetworkClient(
                 ClientConfigs.settings(values, MAX_IN_FLIGHT),
-                BootstrapServers.resolve(servers, new ClientLogger("")),
+                BootstrapServers.resolve(servers, ClientConfigs.usesCanonicalNames(values), new ClientLogger("")),
                 metadata,
                 Time.SYSTEM,
                 log);

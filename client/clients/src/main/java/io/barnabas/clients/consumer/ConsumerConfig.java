@@ -55,7 +55,6 @@ public final class ConsumerConfig {
             "group.protocol",
             "internal.leave.group.on.close",
             "connections.max.idle.ms",
-            "client.dns.lookup",
             "metric.reporters",
             "metrics.num.samples",
             "metrics.recording.level",

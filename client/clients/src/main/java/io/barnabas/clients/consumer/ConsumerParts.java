@@ -64,7 +64,10 @@ final class ConsumerParts<K, V> {
     static NetworkClient client(ConsumerConfig config, Metadata metadata, ClientLogger log) {
         return new NetworkClient(
                 ClientConfigs.settings(config.values(), MAX_IN_FLIGHT),
-                BootstrapServers.resolve(ClientConfigs.bootstrapServers(config.values()), new ClientLogger("")),
+                BootstrapServers.resolve(
+                        ClientConfigs.bootstrapServers(config.values()),
+                        ClientConfigs.usesCanonicalNames(config.values()),
+                        new ClientLogger("")),
                 metadata,
                 Time.SYSTEM,
                 log);

@@ -126,7 +126,10 @@ public final class Producer<K, V> implements AutoCloseable {
                 ClientConfigs.durationMs(values, ClientConfigs.METADATA_MAX_AGE_MS), retryBackoff, true, log);
         this.client = new NetworkClient(
                 ClientConfigs.settings(values, config.maxInFlight()),
-                BootstrapServers.resolve(ClientConfigs.bootstrapServers(values), new ClientLogger("")),
+                BootstrapServers.resolve(
+                        ClientConfigs.bootstrapServers(values),
+                        ClientConfigs.usesCanonicalNames(values),
+                        new ClientLogger("")),
                 metadata,
                 Time.SYSTEM,
                 log);

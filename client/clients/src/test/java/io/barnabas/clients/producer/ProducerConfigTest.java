@@ -24,7 +24,6 @@ class ProducerConfigTest {
     /** Kafka's keys that have no meaning here, such as those of metrics. */
     private static final Set<String> NOT_SERVED = Set.of(
             "auto.include.jmx.reporter",
-            "client.dns.lookup",
             "connections.max.idle.ms",
             "enable.metrics.push",
             "interceptor.classes",

@@ -59,7 +59,8 @@ public final class Election implements AutoCloseable {
         ClientLogger log = new ClientLogger("[" + CLIENT_ID + "] ");
         client = new NetworkClient(
                 ClientConfigs.settings(values, MAX_IN_FLIGHT),
-                BootstrapServers.resolve(ClientConfigs.bootstrapServers(values), log),
+                BootstrapServers.resolve(
+                        ClientConfigs.bootstrapServers(values), ClientConfigs.usesCanonicalNames(values), log),
                 new Metadata(
                         ClientConfigs.durationMs(values, ClientConfigs.METADATA_MAX_AGE_MS), retryBackoff, false, log),
                 Time.SYSTEM,

@@ -49,7 +49,8 @@ final class LeaderClient implements AutoCloseable {
         metadata.add(partition.topic());
         this.client = new NetworkClient(
                 ClientConfigs.settings(values, MAX_IN_FLIGHT),
-                BootstrapServers.resolve(ClientConfigs.bootstrapServers(values), log),
+                BootstrapServers.resolve(
+                        ClientConfigs.bootstrapServers(values), ClientConfigs.usesCanonicalNames(values), log),
                 metadata,
                 Time.SYSTEM,
                 log);
