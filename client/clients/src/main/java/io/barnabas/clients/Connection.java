@@ -44,7 +44,9 @@ final class Connection {
 
     private final Deque<InFlightRequest> inFlight = new ArrayDeque<>();
     private final long startedMs;
-    private State state = State.CONNECTING;
+    /** Volatile, because the threads of {@link Logins} read it. */
+    private volatile State state = State.CONNECTING;
+
     private boolean connected;
     private boolean established;
     private boolean served;

@@ -27,6 +27,9 @@ final class ConnectionSetup implements Logins.Connector, AutoCloseable {
         void onLost(Connection connection);
 
         void onRefused(Connection connection, ApiException failure);
+
+        /** See {@link Logins.Connector#onUnavailable}. The connection may be closed already. */
+        void onUnavailable(Connection connection, String reason);
     }
 
     private final ClientSettings settings;
@@ -132,6 +135,11 @@ final class ConnectionSetup implements Logins.Connector, AutoCloseable {
     @Override
     public void onRefused(Connection connection, ApiException failure) {
         listener.onRefused(connection, failure);
+    }
+
+    @Override
+    public void onUnavailable(Connection connection, String reason) {
+        listener.onUnavailable(connection, reason);
     }
 
     @Override

@@ -173,11 +173,15 @@ final class Connections {
         return first && connecting;
     }
 
+    /** Notes that a broker has answered, so that a failed login is not reported as a bootstrap failure. */
+    void onReached() {
+        everConnected = true;
+    }
+
     /** Removes a connection after a refused login or a rejected certificate. */
     void onRefused(Connection connection, ApiException refusal, long nowMs) {
         onLost(connection, nowMs);
-        // A broker was reached, so this is not a bootstrap failure.
-        everConnected = true;
+        onReached();
         History history = history(connection.node().id());
         history.refusal = refusal;
         history.nextAttemptMs = Math.max(history.nextAttemptMs, nowMs + REFUSED_BACKOFF_MS);

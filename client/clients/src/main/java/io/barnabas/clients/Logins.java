@@ -5,6 +5,7 @@ import io.barnabas.common.Durations;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.security.sasl.LoginUnavailableException;
 import io.barnabas.common.security.sasl.SaslClientAuthenticator;
 import io.barnabas.common.security.sasl.SaslLogin;
 import java.util.Queue;
@@ -24,6 +25,8 @@ final class Logins implements AutoCloseable {
     private static final long MIN_PERIOD_MS = 1000;
 
     private static final long IDLE_THREAD_SECONDS = 1;
+    /** Several, so that a login that waits for its service ticket does not hold up those to other brokers. */
+    private static final int THREADS = 4;
 
     /** Carries out the results of a login's steps. */
     interface Connector {
@@ -32,6 +35,9 @@ final class Logins implements AutoCloseable {
         void onLoggedIn(Connection connection);
 
         void onRefused(Connection connection, ApiException failure);
+
+        /** The KDC or the OAuth provider cannot be reached, so that a later connection should try again. */
+        void onUnavailable(Connection connection, String reason);
     }
 
     /**
@@ -62,7 +68,7 @@ final class Logins implements AutoCloseable {
         this.clockMs = clockMs;
         this.wakeup = wakeup;
         this.executor = login.canBlock()
-                ? DaemonThreads.pool("kafka-sasl-login", 1, Integer.MAX_VALUE, IDLE_THREAD_SECONDS)
+                ? DaemonThreads.pool("kafka-sasl-login", THREADS, Integer.MAX_VALUE, IDLE_THREAD_SECONDS)
                 : null;
     }
 
@@ -87,6 +93,11 @@ final class Logins implements AutoCloseable {
             return;
         }
         executor.execute(() -> {
+            // A connection that has timed out is opened again. Its old steps would otherwise pile up behind a silent
+            // server.
+            if (connection.state() == Connection.State.CLOSED) {
+                return;
+            }
             Step step = outcome(work);
             finished.add(() -> finish(connection, step));
             wakeup.run();
@@ -111,10 +122,12 @@ final class Logins implements AutoCloseable {
     }
 
     private void finish(Connection connection, Step step) {
-        if (connection.state() == Connection.State.CLOSED) {
+        if (step.failure() != null && step.failure().getCause() instanceof LoginUnavailableException) {
+            // Also if the connection has timed out meanwhile, because this is the reason.
+            connector.onUnavailable(connection, step.failure().getMessage());
+        } else if (connection.state() == Connection.State.CLOSED) {
             return;
-        }
-        if (step.failure() != null) {
+        } else if (step.failure() != null) {
             connector.onRefused(connection, step.failure());
         } else if (step.request() != null) {
             connection.authenticator(step.authenticator());
@@ -136,6 +149,7 @@ final class Logins implements AutoCloseable {
 
     @Override
     public void close() {
+        login.stopRenewal();
         if (executor != null) {
             executor.shutdownNow();
         }

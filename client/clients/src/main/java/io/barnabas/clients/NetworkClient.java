@@ -45,6 +45,8 @@ public final class NetworkClient implements AutoCloseable {
     private boolean metadataInFlight;
     private ApiException lastRefusal;
     private boolean rejectionExplained;
+    /** Why the last login had no credential. It is logged once, and not for each retry. */
+    private String lastUnavailable;
 
     /**
      * @param bootstrap where to start, see {@link BootstrapServers}
@@ -65,6 +67,7 @@ public final class NetworkClient implements AutoCloseable {
                 settings, () -> nextCorrelationId++, this::nowMs, this::wakeup, new ConnectionSetup.Listener() {
                     @Override
                     public void onReady(Connection connection) {
+                        lastUnavailable = null;
                         connections.onConnected(connection);
                     }
 
@@ -76,6 +79,11 @@ public final class NetworkClient implements AutoCloseable {
                     @Override
                     public void onRefused(Connection connection, ApiException failure) {
                         refused(connection, failure);
+                    }
+
+                    @Override
+                    public void onUnavailable(Connection connection, String reason) {
+                        unavailable(connection, reason);
                     }
                 });
     }
@@ -310,6 +318,19 @@ public final class NetworkClient implements AutoCloseable {
         connections.onRefused(connection, failure, nowMs());
         lastRefusal = failure;
         failInFlight(connection, Errors.NETWORK_EXCEPTION);
+    }
+
+    /** Handles a login that has found no KDC or OAuth provider. Requests wait and are retried, as if the node could not be reached. */
+    private void unavailable(Connection connection, String reason) {
+        if (!reason.equals(lastUnavailable)) {
+            lastUnavailable = reason;
+            log.warn(LOGGER, "Cannot log in to node " + connection.node().id() + " yet. Trying again. " + reason);
+        }
+        connections.onReached();
+        if (connection.state() != Connection.State.CLOSED) {
+            connections.onLost(connection, nowMs());
+            failInFlight(connection, Errors.NETWORK_EXCEPTION);
+        }
     }
 
     /** Handles a closed connection, and fails its in-flight requests. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.consumer.Consumer;
 import io.barnabas.clients.errors.SslAuthenticationException;
@@ -28,11 +29,17 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -182,6 +189,37 @@ class SecureClientTest {
                 "OAUTHBEARER",
                 "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required"
                         + " unsecuredLoginStringClaim_sub=me;"));
+    }
+
+    @Test
+    void shouldRetryWhileTheProviderHasTroubleAndFailOnAWrongSecret() throws Exception {
+        // Given a provider that fails three times, then issues a token, and then refuses
+        startWithSasl();
+        Queue<Integer> statuses = new ConcurrentLinkedQueue<>(List.of(503, 503, 503, 200));
+        String claims = Base64.getUrlEncoder().encodeToString("{\"exp\":9999999999}".getBytes(UTF_8));
+        byte[] body = ("{\"access_token\":\"a." + claims + ".c\"}").getBytes(UTF_8);
+        HttpServer provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        provider.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(Objects.requireNonNullElse(statuses.poll(), 401), body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        provider.start();
+        Map<String, String> settings = sasl(
+                "OAUTHBEARER",
+                "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId=a clientSecret=b;");
+        settings.put(
+                "sasl.oauthbearer.token.endpoint.url",
+                "http://127.0.0.1:" + provider.getAddress().getPort());
+        settings.put("sasl.login.retry.backoff.max.ms", "0");
+
+        // When, then
+        try {
+            assertConnects(settings);
+            assertEquals(Errors.SASL_AUTHENTICATION_FAILED, failureOf(settings).error());
+        } finally {
+            provider.stop(0);
+        }
     }
 
     @Test

@@ -374,6 +374,9 @@ public final class KafkaServer {
 
     private void serve(int brokerId, BrokerListeners listeners, TopicOverrides overrides) {
         socketServer.bind();
+        config.listeners()
+                .betweenBrokers()
+                .forEach(name -> links.keepLoggedIn(listeners.security().link(name)));
         replaceBlockedLoops();
         followDynamicSettings();
         listeners.follow(broker.dynamicConfig(), socketServer);

@@ -73,7 +73,11 @@ final class MisspeltTopic {
             connection.protect(security, node.host());
             connection.negotiate();
             if (security.login() != null) {
-                connection.logIn(security.login(), node.host());
+                try {
+                    connection.logIn(security.login(), node.host());
+                } finally {
+                    security.login().stopRenewal();
+                }
             }
             MetadataResponseTopic wanted = describe(connection, List.of(new MetadataRequestTopic().setName(topic)))
                     .get(0);

@@ -2,6 +2,7 @@ package io.barnabas.tests.conformance;
 
 import io.barnabas.tests.integration.Ports;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.apache.kerby.kerberos.kerb.KrbException;
 import org.apache.kerby.kerberos.kerb.server.KdcConfigKey;
 import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
@@ -14,6 +15,10 @@ final class KerberosServer implements AutoCloseable {
     private final Path folder;
 
     KerberosServer(Path folder) throws KrbException {
+        this(folder, Duration.ofDays(1));
+    }
+
+    KerberosServer(Path folder, Duration ticketLife) throws KrbException {
         this.folder = folder;
         server = new SimpleKdcServer();
         server.setWorkDir(folder.toFile());
@@ -23,6 +28,7 @@ final class KerberosServer implements AutoCloseable {
         server.setKdcTcpPort(Ports.free());
         // MIT's library and this server have no pre-authentication method in common.
         server.getKdcConfig().setBoolean(KdcConfigKey.PREAUTH_REQUIRED, false);
+        server.getKdcConfig().setLong(KdcConfigKey.MAXIMUM_TICKET_LIFETIME, ticketLife.toSeconds());
         server.init();
         server.start();
     }

@@ -2,7 +2,10 @@ package io.barnabas.common.security.kerberos;
 
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
+import java.util.Map;
 import javax.security.auth.Subject;
+import javax.security.auth.kerberos.KerberosPrincipal;
+import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 
@@ -10,27 +13,34 @@ import javax.security.sasl.SaslException;
 final class KerberosClient implements SaslClient {
     private final Subject subject;
     private final SaslClient client;
+    /** The first message, until it is sent. */
+    private byte[] first;
 
-    private KerberosClient(Subject subject, SaslClient client) {
+    private KerberosClient(Subject subject, SaslClient client, byte[] first) {
         this.subject = subject;
         this.client = client;
+        this.first = first;
     }
 
-    /** Creates the JDK's client for a subject. */
-    static KerberosClient create(Subject subject, PrivilegedExceptionAction<SaslClient> creation) throws SaslException {
-        return new KerberosClient(subject, as(subject, creation));
+    /** Creates the client with its first message. Only that message needs the service ticket, so no later step waits for the KDC. */
+    static KerberosClient start(Subject subject, String service, String host) throws SaslException {
+        String name = subject.getPrincipals(KerberosPrincipal.class).stream()
+                .findFirst()
+                .map(KerberosPrincipal::getName)
+                .orElse(null);
+        return as(subject, "No Kerberos ticket for the service principal " + service + "/" + host, () -> {
+            SaslClient client =
+                    Sasl.createSaslClient(new String[] {"GSSAPI"}, name, service, host, Map.of(), callbacks -> {});
+            return new KerberosClient(subject, client, client.evaluateChallenge(new byte[0]));
+        });
     }
 
-    private static <T> T as(Subject subject, PrivilegedExceptionAction<T> action) throws SaslException {
+    private static <T> T as(Subject subject, String ifFailed, PrivilegedExceptionAction<T> action)
+            throws SaslException {
         try {
             return Subject.doAs(subject, action);
         } catch (PrivilegedActionException e) {
-            // The cause of a failure is a Kerberos error at the end of the chain.
-            Throwable cause = e.getCause();
-            while (cause.getCause() != null) {
-                cause = cause.getCause();
-            }
-            throw new SaslException(cause.getMessage(), e.getCause());
+            throw KerberosErrors.ofClient(ifFailed, e.getCause());
         }
     }
 
@@ -46,7 +56,11 @@ final class KerberosClient implements SaslClient {
 
     @Override
     public byte[] evaluateChallenge(byte[] challenge) throws SaslException {
-        return as(subject, () -> client.evaluateChallenge(challenge));
+        byte[] prepared = first;
+        first = null;
+        return prepared != null
+                ? prepared
+                : as(subject, "The broker's answer is not accepted", () -> client.evaluateChallenge(challenge));
     }
 
     @Override

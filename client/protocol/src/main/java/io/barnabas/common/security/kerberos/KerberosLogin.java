@@ -1,59 +1,66 @@
 package io.barnabas.common.security.kerberos;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Durations;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.jaas.JaasEntry;
+import io.barnabas.common.security.sasl.LoginUnavailableException;
 import io.barnabas.common.security.sasl.RenewalWindow;
+import io.barnabas.common.security.sasl.RenewedCredential;
+import io.barnabas.common.security.sasl.RenewedCredential.Issued;
 import io.barnabas.common.security.sasl.SaslLogin;
-import java.util.Date;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
 import javax.security.auth.Subject;
-import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
 import javax.security.auth.login.LoginException;
-import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The login of a client by Kerberos. The JDK's login module gets a ticket from the key tab or the ticket cache. The first
- * login of a connection after the time of renewal gets a new one, so that no thread is needed.
+ * The login of a client by Kerberos. The JDK's login module gets a ticket-granting ticket from the key tab or the ticket cache. With that,
+ * the first login to each broker gets a service ticket from the KDC. Both kinds are renewed in the background, so that a later connection to
+ * the same broker needs no KDC, for example when a leader has died while the KDC is away.
  */
 public final class KerberosLogin implements SaslLogin {
     private static final String SERVICE_SETTING = "sasl.kerberos.service.name";
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+    private static final int MAX_HOSTS = 10_000;
+
+    /** How long a login waits while another one gets the service ticket for the same host. */
+    private static final long HOST_WAIT_S = 2;
 
     private final JaasEntry entry;
     private final String service;
     private final RenewalWindow window;
-    private final long minBackoffMs;
+    private final long minPeriodMs;
+    /** Null unless the ticket comes from the ticket cache. */
     private final TicketCache cache;
-    private final Time time;
 
-    @GuardedBy("this")
-    private Subject subject;
+    private final RenewedCredential<Subject> ticket;
 
-    @GuardedBy("this")
-    private long renewalMs;
-
-    @GuardedBy("this")
-    private long expiryMs;
-
-    @GuardedBy("this")
-    private long lastLoginMs;
+    /**
+     * The brokers that this client has logged in to. Each has a lock for the step that may ask the DNS and the KDC. Without it, the retries of
+     * one broker's connections could take all threads for logins while the KDC is silent.
+     */
+    private final Map<String, Lock> hosts = new ConcurrentHashMap<>();
 
     private KerberosLogin(
-            JaasEntry entry, String service, RenewalWindow window, long minBackoffMs, TicketCache cache, Time time) {
+            JaasEntry entry, String service, RenewalWindow window, long minPeriodMs, TicketCache cache, Time time) {
         this.entry = entry;
         this.service = service;
         this.window = window;
-        this.minBackoffMs = minBackoffMs;
+        this.minPeriodMs = minPeriodMs;
         this.cache = cache;
-        this.time = time;
+        this.ticket = new RenewedCredential<>("Kerberos ticket", "KDC", new Tickets(), time);
     }
 
     /**
@@ -62,6 +69,10 @@ public final class KerberosLogin implements SaslLogin {
      * @throws ConfigException if the name of the brokers' service is missing or ambiguous
      */
     public static KerberosLogin of(JaasEntry entry, Map<String, Object> settings) {
+        return of(entry, settings, Time.SYSTEM);
+    }
+
+    static KerberosLogin of(JaasEntry entry, Map<String, Object> settings, Time time) {
         return new KerberosLogin(
                 entry,
                 service(entry.option("serviceName"), (String) settings.get(SERVICE_SETTING)),
@@ -74,7 +85,7 @@ public final class KerberosLogin implements SaslLogin {
                 Boolean.parseBoolean(entry.option("useTicketCache"))
                         ? new TicketCache((String) settings.get("sasl.kerberos.kinit.cmd"))
                         : null,
-                Time.SYSTEM);
+                time);
     }
 
     private static String service(String option, String setting) {
@@ -97,50 +108,101 @@ public final class KerberosLogin implements SaslLogin {
 
     @Override
     public SaslClient newClient(String serverHost) throws SaslException {
-        Subject current = validSubject();
-        String name = current.getPrincipals(KerberosPrincipal.class).stream()
-                .findFirst()
-                .map(KerberosPrincipal::getName)
-                .orElse(null);
-        return KerberosClient.create(
-                current,
-                () -> Sasl.createSaslClient(
-                        new String[] {"GSSAPI"}, name, service, serverHost, Map.of(), callbacks -> {}));
+        return newClient(ticket.get(), serverHost);
     }
 
-    private synchronized Subject validSubject() throws SaslException {
-        long nowMs = time.milliseconds();
-        if (subject != null && (nowMs < renewalMs || nowMs - lastLoginMs < minBackoffMs)) {
-            return subject;
+    @Override
+    public void startRenewal() {
+        ticket.start();
+    }
+
+    @Override
+    public void stopRenewal() {
+        ticket.close();
+    }
+
+    private SaslClient newClient(Subject subject, String host) throws SaslException {
+        if (hosts.size() >= MAX_HOSTS) {
+            hosts.clear();
         }
-        if (subject != null && cache != null) {
-            cache.renew();
+        Lock lock = hosts.computeIfAbsent(host, first -> new ReentrantLock());
+        try {
+            if (!lock.tryLock(HOST_WAIT_S, TimeUnit.SECONDS)) {
+                throw new LoginUnavailableException(
+                        "No Kerberos ticket for the broker " + host + ": the KDC or the DNS has not answered yet",
+                        null);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LoginUnavailableException("The wait for a Kerberos ticket was interrupted", e);
         }
         try {
-            // Logins that are under way keep the subject with which they started.
-            use(KerberosSubjects.login(entry), nowMs);
-        } catch (LoginException e) {
-            if (subject == null || nowMs >= expiryMs) {
-                throw new SaslException("The Kerberos login failed: " + e.getMessage(), e);
-            }
-            Logger log = LoggerFactory.getLogger(KerberosLogin.class);
-            log.warn("Could not renew the Kerberos ticket. Using the present one, which is still valid", e);
+            return KerberosClient.start(subject, service, hostOfPrincipal(host));
+        } finally {
+            lock.unlock();
         }
-        return subject;
     }
 
-    @GuardedBy("this")
-    private void use(Subject newSubject, long nowMs) {
-        subject = newSubject;
-        lastLoginMs = nowMs;
-        renewalMs = Long.MAX_VALUE;
-        expiryMs = Long.MAX_VALUE;
-        for (KerberosTicket ticket : newSubject.getPrivateCredentials(KerberosTicket.class)) {
-            if (ticket.getServer().getName().startsWith("krbtgt/")) {
-                expiryMs = ticket.getEndTime().getTime();
-                Date start = ticket.getStartTime() == null ? ticket.getAuthTime() : ticket.getStartTime();
-                renewalMs = window.renewalMs(
-                        start.getTime(), expiryMs, ThreadLocalRandom.current().nextDouble());
+    /** Returns the host in the broker's principal. As in Apache Kafka, a name stays as it is, and reverse DNS replaces an IP address. */
+    private static String hostOfPrincipal(String host) {
+        try {
+            return IP_ADDRESS.matcher(host).matches()
+                    ? InetAddress.getByName(host).getHostName()
+                    : host;
+        } catch (UnknownHostException e) {
+            return host;
+        }
+    }
+
+    /** Gets each ticket-granting ticket in a new subject. Logins that are under way keep the subject with which they have started. */
+    private final class Tickets implements RenewedCredential.Source<Subject> {
+        private boolean hasHadTicket;
+
+        @Override
+        public Issued<Subject> obtain() throws SaslException {
+            if (cache != null && hasHadTicket) {
+                cache.renew();
+            }
+            Subject subject;
+            try {
+                subject = KerberosSubjects.login(entry);
+            } catch (LoginException e) {
+                throw KerberosErrors.ofClient("The Kerberos login failed", e);
+            }
+            hasHadTicket = true;
+            for (KerberosTicket granted : subject.getPrivateCredentials(KerberosTicket.class)) {
+                if (granted.getServer().getName().startsWith("krbtgt/")) {
+                    return new Issued<>(
+                            subject, renewalMs(granted), granted.getEndTime().getTime());
+                }
+            }
+            // The system's GSS library has the ticket, and renews it itself.
+            return new Issued<>(subject, Long.MAX_VALUE, Long.MAX_VALUE);
+        }
+
+        private long renewalMs(KerberosTicket granted) {
+            long startMs = (granted.getStartTime() == null ? granted.getAuthTime() : granted.getStartTime()).getTime();
+            long expiryMs = granted.getEndTime().getTime();
+            long renewalMs = window.renewalMs(
+                    startMs, expiryMs, ThreadLocalRandom.current().nextDouble());
+            // The shortest time between logins does not apply if the ticket would expire meanwhile.
+            long earliestMs = startMs + minPeriodMs;
+            return earliestMs < expiryMs ? Math.max(renewalMs, earliestMs) : renewalMs;
+        }
+
+        /** Gets the service tickets for the known brokers, which the JDK keeps in the subject. */
+        @Override
+        public void onRenewed(Subject subject) {
+            for (String host : List.copyOf(hosts.keySet())) {
+                try {
+                    newClient(subject, host).dispose();
+                } catch (LoginUnavailableException e) {
+                    // Each further host would wait as long. The next login asks again, and reports a failure.
+                    return;
+                } catch (SaslException e) {
+                    // That broker may be gone for good. Otherwise its next login reports the failure.
+                    hosts.remove(host);
+                }
             }
         }
     }

@@ -1,10 +1,12 @@
 package io.barnabas.common.security.oauthbearer;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.jaas.JaasEntry;
+import io.barnabas.common.security.sasl.LoginUnavailableException;
 import io.barnabas.common.security.sasl.RenewalWindow;
+import io.barnabas.common.security.sasl.RenewedCredential;
+import io.barnabas.common.security.sasl.RenewedCredential.Issued;
 import io.barnabas.common.security.sasl.SaslLogin;
 import java.io.IOException;
 import java.util.Map;
@@ -13,13 +15,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * The login of a client with OAuth tokens. A login after the time of renewal gets a new token first. A connection
- * re-authenticates before its token expires (KIP-368), so there is always such a login in time, and no thread is needed.
- */
+/** The login of a client with OAuth tokens, which are renewed in the background. */
 public final class OAuthBearerLogin implements SaslLogin {
     private static final String EXTENSION = "extension_";
     private static final String UNSECURED_EXTENSION = UnsecuredTokens.PREFIX + "Extension_";
@@ -28,22 +25,12 @@ public final class OAuthBearerLogin implements SaslLogin {
     private static final String RESERVED_NAME = "auth";
     private static final long SECOND_MS = 1000;
 
-    private final TokenSource source;
-    private final RenewalWindow window;
+    private final RenewedCredential<String> token;
     private final Map<String, String> extensions;
-    private final Time time;
-
-    @GuardedBy("this")
-    private AccessToken token;
-
-    @GuardedBy("this")
-    private long renewalMs;
 
     OAuthBearerLogin(TokenSource source, RenewalWindow window, Map<String, String> extensions, Time time) {
-        this.source = source;
-        this.window = window;
+        this.token = new RenewedCredential<>("OAuth token", "OAuth provider", () -> fetch(source, window, time), time);
         this.extensions = extensions;
-        this.time = time;
     }
 
     /**
@@ -95,27 +82,31 @@ public final class OAuthBearerLogin implements SaslLogin {
 
     @Override
     public SaslClient newClient(String serverHost) throws SaslException {
-        return new OAuthBearerClient(validToken().value(), extensions);
+        return new OAuthBearerClient(token.get(), extensions);
     }
 
-    private synchronized AccessToken validToken() throws SaslException {
-        long nowMs = time.milliseconds();
-        if (token != null && nowMs < renewalMs) {
-            return token;
-        }
+    @Override
+    public void startRenewal() {
+        token.start();
+    }
+
+    @Override
+    public void stopRenewal() {
+        token.close();
+    }
+
+    private static Issued<String> fetch(TokenSource source, RenewalWindow window, Time time) throws SaslException {
         try {
-            token = AccessToken.parse(source.fetch(), nowMs);
-            renewalMs = window.renewalMs(
-                    token.startMs(),
-                    token.expiryMs(),
-                    ThreadLocalRandom.current().nextDouble());
+            AccessToken fetched = AccessToken.parse(source.fetch(), time.milliseconds());
+            double random = ThreadLocalRandom.current().nextDouble();
+            return new Issued<>(
+                    fetched.value(),
+                    window.renewalMs(fetched.startMs(), fetched.expiryMs(), random),
+                    fetched.expiryMs());
+        } catch (LoginUnavailableException e) {
+            throw e;
         } catch (IOException e) {
-            if (token == null || nowMs >= token.expiryMs()) {
-                throw new SaslException("No OAuth token: " + e.getMessage(), e);
-            }
-            Logger log = LoggerFactory.getLogger(OAuthBearerLogin.class);
-            log.warn("Could not renew the OAuth token. Using the present one, which is still valid", e);
+            throw new SaslException("No OAuth token: " + e.getMessage(), e);
         }
-        return token;
     }
 }

@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.common.Json;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.common.rest.RestClient;
+import io.barnabas.common.security.sasl.LoginUnavailableException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.URL;
+import java.security.cert.CertificateException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -28,6 +30,7 @@ final class TokenEndpoint implements TokenSource {
 
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
     private static final int MAX_DOUBLINGS = 10;
+    private static final int HTTP_TOO_MANY_REQUESTS = 429;
     private static final Map<String, String> HEADERS =
             Map.of("Accept", "application/json", "Content-Type", "application/x-www-form-urlencoded");
 
@@ -68,7 +71,11 @@ final class TokenEndpoint implements TokenSource {
                         TimeUnit.MILLISECONDS.toNanos(limits.firstBackoffMs() << Math.min(retries, MAX_DOUBLINGS));
                 long endNs = System.nanoTime() + pauseNs;
                 if (endNs - startNs > TimeUnit.MILLISECONDS.toNanos(limits.retriesMs())) {
-                    throw e;
+                    // A certificate that is not trusted stays so.
+                    throw e.getCause() instanceof CertificateException
+                            ? e
+                            : new LoginUnavailableException(
+                                    "No OAuth token from " + shownUrl + ": " + e.getMessage(), e);
                 }
                 backOffUntil(endNs);
             }
@@ -97,10 +104,10 @@ final class TokenEndpoint implements TokenSource {
         RestClient.Response response = client.send("POST", url, authorization, HEADERS, body.getBytes(UTF_8));
         int status = response.status();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
-            String message = shownUrl + " answers with the HTTP status " + status;
-            throw status >= HttpURLConnection.HTTP_INTERNAL_ERROR
-                    ? new IOException(message)
-                    : new RefusedException(message);
+            String message = " answers with the HTTP status " + status;
+            throw status >= HttpURLConnection.HTTP_INTERNAL_ERROR || status == HTTP_TOO_MANY_REQUESTS
+                    ? new IOException("it" + message)
+                    : new RefusedException(shownUrl + message);
         }
         return token(response.body());
     }

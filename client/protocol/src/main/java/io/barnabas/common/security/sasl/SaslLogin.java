@@ -25,7 +25,14 @@ public interface SaslLogin {
      * The client's side of a new login.
      *
      * @param serverHost the name to which the client connects
-     * @throws SaslException if there are no valid credentials
+     * @throws SaslException if there are no valid credentials. Here and from the client, a {@link LoginUnavailableException} means that a
+     *     later attempt can succeed
      */
     SaslClient newClient(String serverHost) throws SaslException;
+
+    /** Gets expiring credentials now, in the background, so that the first login need not wait for them. */
+    default void startRenewal() {}
+
+    /** Stops renewing the credentials. */
+    default void stopRenewal() {}
 }

@@ -4,13 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.barnabas.common.Await;
 import io.barnabas.common.Json;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.jaas.JaasEntry;
+import io.barnabas.common.security.sasl.LoginUnavailableException;
 import io.barnabas.common.security.sasl.RenewalWindow;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,13 +21,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.sasl.SaslClient;
@@ -45,10 +48,10 @@ class OAuthBearerLoginTest {
     private static final long NOW_MS = 1_800_000_000_000L;
     private static final RenewalWindow AT_80_PERCENT = new RenewalWindow(0.8, 0, 0, 0);
 
-    private final List<String> requests = new ArrayList<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
     private final Deque<String> responses = new ArrayDeque<>();
     private HttpServer provider;
-    private long nowMs = NOW_MS;
+    private volatile long nowMs = NOW_MS;
 
     @TempDir
     private Path folder;
@@ -192,30 +195,28 @@ class OAuthBearerLoginTest {
         login.newClient("h");
 
         // When, Then
-        nowMs += 79_000;
-        login.newClient("h");
+        nowMs = NOW_MS + 79_000;
+        String first = firstMessage(login.newClient("h"));
         assertEquals(1, requests.size());
-        nowMs += 1_000;
-        login.newClient("h");
-        assertEquals(2, requests.size());
+        nowMs = NOW_MS + 80_000;
+        assertEquals(first, firstMessage(login.newClient("h")));
+        Await.until("it is renewed", () -> requests.size() == 2);
+        login.stopRenewal();
     }
 
     @Test
-    void shouldUseAValidTokenWhenThereIsNoNewOne() throws IOException {
-        // Given
-        OAuthBearerLogin login = login(() -> {
-            if (nowMs > NOW_MS) {
-                throw new IOException("no provider");
-            }
-            return jwt(nowMs / 1000, nowMs / 1000 + 100);
-        });
-        String first = firstMessage(login.newClient("h"));
+    void shouldLetClientsRetryOnlyIfTheProviderHasTrouble() throws IOException {
+        Map<String, Object> settings = settings(provider());
+        settings.put("sasl.login.retry.backoff.max.ms", 0L);
+        OAuthBearerLogin login = OAuthBearerLogin.of(credentials(), settings);
+        responses.addAll(List.of("401 {}", "429 {}", "503 {}"));
 
-        // When, Then
-        nowMs += 99_000;
-        assertEquals(first, firstMessage(login.newClient("h")));
-        nowMs += 1_000;
-        assertThrows(SaslException.class, () -> login.newClient("h"));
+        assertThrowsExactly(SaslException.class, () -> login.newClient("h"));
+        assertThrows(LoginUnavailableException.class, () -> login.newClient("h"));
+        assertThrows(LoginUnavailableException.class, () -> login.newClient("h"));
+        provider.stop(0);
+        assertThrows(LoginUnavailableException.class, () -> login.newClient("h"));
+        login.stopRenewal();
     }
 
     @Test

@@ -190,8 +190,7 @@ final class ConnectAttempt {
 
     private LinkLogin newLogin(LinkConnection connection, LinkLogin.Listener listener) {
         long deadlineNs = links.time().nanoseconds() + LOGIN_TIMEOUT_NS;
-        return new LinkLogin(
-                security.login(), connection, link.loop(), links.hosts().executor(), deadlineNs, listener);
+        return new LinkLogin(security.login(), connection, link.loop(), links.loginThreads(), deadlineNs, listener);
     }
 
     /** Schedules the re-authentication. The other broker closes the connection if the login has expired. */

@@ -8,7 +8,6 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 
@@ -33,11 +32,6 @@ final class HostLookup implements AutoCloseable {
         } catch (UnknownHostException | RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);
         }
-    }
-
-    /** The thread for the lookups, for other work between brokers that can wait for servers. */
-    Executor executor() {
-        return executor;
     }
 
     private static List<InetAddress> look(String host) {

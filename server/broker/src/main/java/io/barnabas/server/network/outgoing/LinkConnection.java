@@ -189,6 +189,11 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Whether its socket is open. Unlike {@link #isOpen}, any thread may call it. */
+    boolean isSocketOpen() {
+        return channel.isOpen();
+    }
+
     boolean isOpen() {
         return !ended;
     }

@@ -95,7 +95,11 @@ final class LinkLogin {
         }
     }
 
-    private static @Nullable ApiMessage compute(Step step) {
+    private @Nullable ApiMessage compute(Step step) {
+        // A link that has timed out connects again. Its old steps would otherwise pile up behind a silent server.
+        if (!connection.isSocketOpen()) {
+            throw new ApiException(Errors.NETWORK_EXCEPTION, "the connection was closed");
+        }
         try {
             return step.next();
         } catch (SaslException e) {

@@ -1,12 +1,14 @@
 package io.barnabas.server.network.outgoing;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
 import io.barnabas.common.SharedThread;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.security.ClientSecurity;
+import io.barnabas.common.security.sasl.SaslLogin;
 import io.barnabas.coordination.LinkFailure;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.link.BrokerLink;
@@ -27,6 +29,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -55,6 +61,11 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
     private final Map<EventLoop, List<NettyBrokerLink>> links = new LinkedHashMap<>();
 
     private final HostLookup hosts = new HostLookup();
+    /** The threads for the steps of logins that may wait for a KDC, an OAuth provider or reverse DNS. They start on demand. */
+    private final ExecutorService loginThreads = DaemonThreads.pool("broker-login", 8, 1_000, 10);
+    /** The logins that may be renewing their credentials. */
+    private final Set<SaslLogin> logins = ConcurrentHashMap.newKeySet();
+
     private final ConnectFailures failures;
     private final int connectTimeoutMs;
     private final Consumer<Integer> onSuspect;
@@ -215,6 +226,21 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
         return security.apply(endPoint);
     }
 
+    /**
+     * Keeps the ticket or token for these links fresh until they are closed. Otherwise a broker that opens its first link in a failover would
+     * have to wait for the KDC or the OAuth provider just then.
+     */
+    public void keepLoggedIn(ClientSecurity ofLinks) {
+        if (ofLinks.login() != null) {
+            logins.add(ofLinks.login());
+            ofLinks.login().startRenewal();
+        }
+    }
+
+    Executor loginThreads() {
+        return loginThreads;
+    }
+
     Time time() {
         return time;
     }
@@ -237,6 +263,8 @@ public final class NettyBrokerLinks implements BrokerLinks, AutoCloseable {
         }
         open.forEach(NettyBrokerLink::close);
         hosts.close();
+        loginThreads.shutdownNow();
+        logins.forEach(SaslLogin::stopRenewal);
         fetcherLoops.close(SHUTDOWN_TIMEOUT_MS);
         group.shutdownGracefully(0, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .awaitUninterruptibly(SHUTDOWN_TIMEOUT_MS);

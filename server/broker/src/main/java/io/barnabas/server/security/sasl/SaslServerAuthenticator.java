@@ -2,6 +2,7 @@ package io.barnabas.server.security.sasl;
 
 import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
+import io.barnabas.common.security.kerberos.KerberosErrors;
 import io.barnabas.common.security.sasl.AbstractSaslServer;
 import io.barnabas.common.security.sasl.LoginRefusedException;
 import io.barnabas.server.plugin.PluginException;
@@ -243,11 +244,18 @@ public final class SaslServerAuthenticator {
             throw e;
         } catch (SaslException | RuntimeException e) {
             LOG.debug("A login by {} failed", mechanismName, e);
+            // An error of Kerberos, such as a wrong clock, is no secret: RFC 4120 lets a server send it to the client.
+            String cause = mechanismName.equals("GSSAPI")
+                    ? KerberosErrors.find(e).map(error -> ": " + error).orElse("")
+                    : "";
+            // Two logins at once can look like a replay, and a new ticket can be ahead of this clock. As with Apache,
+            // the client retries.
             return new Step(
                     null,
                     0,
                     "Authentication failed during authentication due to invalid credentials with SASL mechanism "
-                            + mechanismName);
+                            + mechanismName + cause,
+                    cause.contains("is a replay") || cause.contains("not yet valid"));
         } catch (Error e) {
             // On a login thread nothing else would answer the client.
             LOG.error("Refusing a login by {} because it could not be checked", mechanismName, e);

@@ -4,6 +4,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.SaslLogins;
 import io.barnabas.common.security.jaas.JaasEntry;
+import io.barnabas.common.security.kerberos.KerberosErrors;
 import io.barnabas.common.security.kerberos.KerberosSubjects;
 import io.barnabas.common.security.oauthbearer.IdentityProvider;
 import io.barnabas.common.security.scram.ScramMechanism;
@@ -115,7 +116,7 @@ public final class SaslServerFactory {
             KerberosNames names = new KerberosNames(rules, GssapiServers.defaultRealm());
             return mechanism("GSSAPI", servers::newServer, true, names);
         } catch (LoginException e) {
-            throw new ConfigException("The broker's Kerberos login failed: " + e.getMessage()
+            throw new ConfigException("The broker's Kerberos login failed: " + KerberosErrors.describe(e)
                     + ". Check keyTab and principal in its JAAS configuration, and krb5.conf.");
         }
     }
