@@ -89,7 +89,7 @@ final class BrokerListeners implements BrokerReconfigurable {
     void follow(DynamicBrokerConfig followed, SocketServer server) {
         dynamicConfig = followed;
         socketServer = server;
-        dynamicConfig.addReconfigurable(BrokerReconfigurables.certificates(security));
+        dynamicConfig.addReconfigurable(BrokerReconfigurables.certificates(security, time));
         dynamicConfig.addReconfigurable(this);
     }
 

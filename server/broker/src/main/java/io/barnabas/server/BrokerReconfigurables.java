@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.server.config.BrokerReconfigurable;
 import io.barnabas.server.config.KafkaConfig;
@@ -78,8 +79,8 @@ final class BrokerReconfigurables {
     }
 
     /** Applies changed certificates to listeners and links. */
-    static BrokerReconfigurable certificates(BrokerSecurity security) {
-        return new Part(security.reconfigurableConfigs(), security::reconfigure);
+    static BrokerReconfigurable certificates(BrokerSecurity security, Time time) {
+        return new Part(security.reconfigurableConfigs(), config -> security.reconfigure(config, time.milliseconds()));
     }
 
     /** Applies changed threads, memory and speed to the log cleaner. */

@@ -156,6 +156,24 @@ public final class ConfigProviders {
     }
 
     /**
+     * Returns the values that settings with variables have now, for example after a secret was renewed. A setting with a plugin's variable
+     * is left out, because a plugin can block for long, and a vault may create new credentials for each request.
+     *
+     * @param unresolved settings as they were written
+     * @param all the settings that configure the providers
+     * @throws ConfigException if a file cannot be read
+     */
+    public static Map<String, String> resolveAgain(Map<String, String> unresolved, Map<String, String> all) {
+        Map<String, String> builtIn = new HashMap<>(unresolved);
+        classes(all).forEach((name, className) -> {
+            if (!BUILT_IN.contains(className)) {
+                builtIn.values().removeIf(value -> value.contains("${" + name + ":"));
+            }
+        });
+        return builtIn.isEmpty() ? builtIn : resolveDynamic(builtIn, all);
+    }
+
+    /**
      * Checks a dynamic setting that a client wants to add or change. The client must not choose what the broker reads, so it cannot
      * configure providers, and its variables must be within the limits that the file sets. This reads nothing.
      *

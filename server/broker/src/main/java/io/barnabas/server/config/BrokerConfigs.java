@@ -130,8 +130,11 @@ public final class BrokerConfigs {
         Map<String, String> settings = new HashMap<>(fileConfig.originals());
         override(settings, defaultOverrides);
         override(settings, brokerOverrides);
+        Map<String, String> variables = new HashMap<>(fileConfig.withVariables());
+        variables.keySet().removeIf(name -> defaultOverrides.containsKey(name) || brokerOverrides.containsKey(name));
+        variables.putAll(withVariables);
         try {
-            return KafkaConfig.ofResolved(settings);
+            return KafkaConfig.ofResolved(settings, variables);
         } catch (ConfigException e) {
             throw mayBeQuoted().isEmpty() ? e : new ConfigException(withoutResolvedValues(e.getMessage(), this));
         }

@@ -32,11 +32,13 @@ import java.util.concurrent.TimeUnit;
  */
 public final class KafkaConfig implements ConfigValues {
     private final Map<String, String> originals;
+    private final Map<String, String> withVariables;
     private final Map<String, Object> values;
     private final ListenerConfig listeners;
     private final Optional<StoreSettings> builtInStore;
 
-    private KafkaConfig(Map<String, String> originals) {
+    private KafkaConfig(Map<String, String> originals, Map<String, String> withVariables) {
+        this.withVariables = Map.copyOf(withVariables);
         this.originals = Collections.unmodifiableMap(new TreeMap<>(originals));
         this.values = BrokerConfigDef.DEF.parse(this.originals);
         values.putAll(BarnabasConfigs.DEF.parse(this.originals));
@@ -64,12 +66,19 @@ public final class KafkaConfig implements ConfigValues {
      */
     public static KafkaConfig of(Map<String, String> settings) {
         TopicConfigs.throwIfEncryptionIsSet(settings);
-        return ofResolved(ConfigProviders.resolve(settings));
+        Map<String, String> resolved = ConfigProviders.resolve(settings);
+        Map<String, String> withVariables = new HashMap<>(settings);
+        withVariables.entrySet().removeAll(resolved.entrySet());
+        return ofResolved(resolved, withVariables);
     }
 
-    /** Validates settings without calling configuration providers, so it does not block. */
-    static KafkaConfig ofResolved(Map<String, String> settings) {
-        return new KafkaConfig(withSynonyms(settings));
+    /**
+     * Validates settings without calling configuration providers, so it does not block.
+     *
+     * @param withVariables see {@link #withVariables()}
+     */
+    static KafkaConfig ofResolved(Map<String, String> settings, Map<String, String> withVariables) {
+        return new KafkaConfig(withSynonyms(settings), withVariables);
     }
 
     /** Completes broker.id and node.id, which are two names of the same setting. */
@@ -91,7 +100,9 @@ public final class KafkaConfig implements ConfigValues {
     public KafkaConfig with(Map<String, String> changes) {
         Map<String, String> changed = new HashMap<>(originals);
         changed.putAll(changes);
-        return new KafkaConfig(changed);
+        Map<String, String> unchanged = new HashMap<>(withVariables);
+        unchanged.keySet().removeAll(changes.keySet());
+        return new KafkaConfig(changed, unchanged);
     }
 
     // Any key.
@@ -100,6 +111,11 @@ public final class KafkaConfig implements ConfigValues {
     @Override
     public Map<String, String> originals() {
         return originals;
+    }
+
+    /** The settings whose variables a provider has replaced, as they were written. */
+    Map<String, String> withVariables() {
+        return withVariables;
     }
 
     /** Whether the key was given rather than left at its default. */

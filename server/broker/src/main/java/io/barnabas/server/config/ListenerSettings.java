@@ -1,11 +1,13 @@
 package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.config.ConfigProviders;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -55,13 +57,27 @@ public final class ListenerSettings {
         return startingWith("ssl.", this::get);
     }
 
+    /**
+     * As {@link #tls}, with the values that variables such as {@code ${dir:/etc/tls:tls.key}} have now. It reads their files.
+     *
+     * @throws io.barnabas.common.config.ConfigException if a file cannot be read, or has an invalid value
+     */
+    public Map<String, Object> currentTls() {
+        Map<String, String> unresolved =
+                startingWith("ssl.", key -> config.withVariables().get(isOwn(key) ? prefix + key.name() : key.name()));
+        unresolved.values().removeIf(Objects::isNull);
+        Map<String, String> current = ConfigProviders.resolveAgain(unresolved, config.originals());
+        return startingWith(
+                "ssl.", key -> current.containsKey(key.name()) ? key.parse(current.get(key.name())) : get(key));
+    }
+
     /** All {@code sasl.*} settings for a mechanism, by their names without a prefix. */
     public Map<String, Object> sasl(String mechanism) {
         return startingWith("sasl.", key -> get(mechanism, key));
     }
 
-    private static Map<String, Object> startingWith(String start, Function<ConfigKey<?>, Object> read) {
-        Map<String, Object> values = new HashMap<>();
+    private static <T> Map<String, T> startingWith(String start, Function<ConfigKey<?>, T> read) {
+        Map<String, T> values = new HashMap<>();
         for (ConfigKey<?> key : BrokerConfigDef.DEF.keys().values()) {
             if (key.name().startsWith(start)) {
                 values.put(key.name(), read.apply(key));

@@ -10,7 +10,6 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,11 +32,11 @@ public final class TlsChangeRules {
                     && listener.securityProtocol() != SecurityProtocol.SASL_SSL) {
                 continue;
             }
-            Map<String, Object> present = new ListenerSettings(before, listener.name()).tls();
-            Map<String, Object> settings = new ListenerSettings(after, listener.name()).tls();
+            ListenerSettings present = new ListenerSettings(before, listener.name());
+            ListenerSettings settings = new ListenerSettings(after, listener.name());
             if (before.listeners().listener(listener.name()).isEmpty()) {
                 read(listener.name(), settings);
-            } else if (!settings.equals(present)) {
+            } else if (!settings.tls().equals(present.tls())) {
                 throwIfInvalid(after, listener.name(), readIfPossible(present), read(listener.name(), settings));
             }
         }
@@ -93,9 +92,9 @@ public final class TlsChangeRules {
         }
     }
 
-    private static TlsContext read(String listener, Map<String, Object> settings) {
+    private static TlsContext read(String listener, ListenerSettings settings) {
         try {
-            TlsContext tls = TlsContext.forServer(TlsConfig.of(settings));
+            TlsContext tls = TlsContext.forServer(TlsConfig.of(settings.currentTls()));
             tls.throwIfKeysDoNotMatch();
             return tls;
         } catch (ConfigException e) {
@@ -104,9 +103,9 @@ public final class TlsChangeRules {
     }
 
     /** Reads the key stores; empty if the files cannot be read any more. */
-    private static Optional<TlsContext> readIfPossible(Map<String, Object> settings) {
+    private static Optional<TlsContext> readIfPossible(ListenerSettings settings) {
         try {
-            return Optional.of(TlsContext.forServer(TlsConfig.of(settings)));
+            return Optional.of(TlsContext.forServer(TlsConfig.of(settings.currentTls())));
         } catch (ConfigException e) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package io.barnabas.common.security.tls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -10,10 +11,10 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** Sets the parameters of each new socket. {@code HttpsURLConnection} has no other way to choose TLS versions and cipher suites. */
 final class RestrictedSockets extends SSLSocketFactory {
-    private final SSLSocketFactory sockets;
+    private final Supplier<SSLSocketFactory> sockets;
     private final UnaryOperator<SSLParameters> restriction;
 
-    RestrictedSockets(SSLSocketFactory sockets, UnaryOperator<SSLParameters> restriction) {
+    RestrictedSockets(Supplier<SSLSocketFactory> sockets, UnaryOperator<SSLParameters> restriction) {
         this.sockets = sockets;
         this.restriction = restriction;
     }
@@ -26,41 +27,41 @@ final class RestrictedSockets extends SSLSocketFactory {
 
     @Override
     public Socket createSocket() throws IOException {
-        return restricted(sockets.createSocket());
+        return restricted(sockets.get().createSocket());
     }
 
     @Override
     public Socket createSocket(Socket connected, String host, int port, boolean autoClose) throws IOException {
-        return restricted(sockets.createSocket(connected, host, port, autoClose));
+        return restricted(sockets.get().createSocket(connected, host, port, autoClose));
     }
 
     @Override
     public Socket createSocket(String host, int port) throws IOException {
-        return restricted(sockets.createSocket(host, port));
+        return restricted(sockets.get().createSocket(host, port));
     }
 
     @Override
     public Socket createSocket(String host, int port, InetAddress localHost, int localPort) throws IOException {
-        return restricted(sockets.createSocket(host, port, localHost, localPort));
+        return restricted(sockets.get().createSocket(host, port, localHost, localPort));
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port) throws IOException {
-        return restricted(sockets.createSocket(host, port));
+        return restricted(sockets.get().createSocket(host, port));
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port, InetAddress localHost, int localPort) throws IOException {
-        return restricted(sockets.createSocket(host, port, localHost, localPort));
+        return restricted(sockets.get().createSocket(host, port, localHost, localPort));
     }
 
     @Override
     public String[] getDefaultCipherSuites() {
-        return sockets.getDefaultCipherSuites();
+        return sockets.get().getDefaultCipherSuites();
     }
 
     @Override
     public String[] getSupportedCipherSuites() {
-        return sockets.getSupportedCipherSuites();
+        return sockets.get().getSupportedCipherSuites();
     }
 }

@@ -8,9 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The {@code ssl.*} settings of one listener or client.
@@ -106,22 +104,23 @@ public record TlsConfig(
         return value == null ? List.of() : List.copyOf((Collection<String>) value);
     }
 
-    /** The files with certificates and keys. */
-    public List<String> files() {
-        return Stream.of(keyStore.location(), trustStore.location())
-                .filter(Objects::nonNull)
-                .toList();
-    }
-
     /** This configuration with another request for certificates. */
     public TlsConfig withClientAuth(ClientAuth newClientAuth) {
+        return with(keyStore, newClientAuth);
+    }
+
+    TlsConfig withKeyStore(StoreConfig newKeyStore) {
+        return with(newKeyStore, clientAuth);
+    }
+
+    private TlsConfig with(StoreConfig newKeyStore, ClientAuth newClientAuth) {
         return new TlsConfig(
                 protocol,
                 provider,
                 enabledProtocols,
                 cipherSuites,
                 secureRandom,
-                keyStore,
+                newKeyStore,
                 trustStore,
                 keyManagerAlgorithm,
                 trustManagerAlgorithm,

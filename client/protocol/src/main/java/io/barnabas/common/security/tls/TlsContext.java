@@ -12,7 +12,6 @@ import java.security.Signature;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAKey;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,25 +29,27 @@ import javax.net.ssl.TrustManagerFactory;
 public final class TlsContext {
     private static final String REJECT_RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
 
+    private final TlsSource source;
     private final TlsConfig config;
     private final KeyStore keyStore;
+    private final KeyStore trustStore;
+    private final boolean isServer;
     private final SSLContext context;
     /** The source of BoringSSL engines; null if the JDK encrypts. */
     private final Supplier<SSLEngine> nativeEngines;
 
-    private TlsContext(TlsConfig config, boolean isServer) {
-        this.config = config;
-        this.keyStore = KeyStores.keyStore(config.keyStore());
-        if (isServer && keyStore == null) {
-            throw new ConfigException("A TLS listener needs a certificate: set ssl.keystore.location");
-        }
-        KeyStore trustStore = KeyStores.trustStore(config.trustStore());
+    private TlsContext(TlsSource source, KeyStore keyStore, KeyStore trustStore, boolean isServer) {
+        this.source = source;
+        this.config = source.config();
+        this.keyStore = keyStore;
+        this.trustStore = trustStore;
+        this.isServer = isServer;
         try {
             context = config.provider() == null
                     ? SSLContext.getInstance(config.protocol())
                     : SSLContext.getInstance(config.protocol(), config.provider());
             KeyManager[] keyManagers = keyManagers();
-            TrustManager[] trustManagers = trustManagers(trustStore);
+            TrustManager[] trustManagers = trustManagers();
             context.init(
                     keyManagers,
                     trustManagers,
@@ -76,7 +77,7 @@ public final class TlsContext {
         if (System.getProperty(REJECT_RENEGOTIATION) == null) {
             System.setProperty(REJECT_RENEGOTIATION, "true");
         }
-        return new TlsContext(config, true);
+        return read(config, true);
     }
 
     /**
@@ -85,7 +86,25 @@ public final class TlsContext {
      * @throws ConfigException if the settings or the files cannot be used
      */
     public static TlsContext forClient(TlsConfig config) {
-        return new TlsContext(config, false);
+        return read(config, false);
+    }
+
+    private static TlsContext read(TlsConfig config, boolean isServer) {
+        TlsSource source = TlsSource.of(config);
+        KeyStore keyStore = KeyStores.keyStore(config.keyStore());
+        if (isServer && keyStore == null) {
+            throw new ConfigException("A TLS listener needs a certificate: set ssl.keystore.location");
+        }
+        return new TlsContext(source, keyStore, KeyStores.trustStore(config.trustStore()), isServer);
+    }
+
+    /** A context with the trust store and the parameters of this one, and the key store that another one has read. */
+    TlsContext withKeysOf(TlsContext other) {
+        return new TlsContext(source.withKeysOf(other.source), other.keyStore, trustStore, isServer);
+    }
+
+    TlsSource source() {
+        return source;
     }
 
     /** The server's side of a new connection of a listener. It is native if the library is in the class path. */
@@ -139,7 +158,7 @@ public final class TlsContext {
 
     /** Sockets with these certificates, versions and cipher suites, for the JDK's HTTP client. That checks the host name itself. */
     public SSLSocketFactory socketFactory() {
-        return new RestrictedSockets(context.getSocketFactory(), this::versionsAndSuites);
+        return new RestrictedSockets(context::getSocketFactory, this::versionsAndSuites);
     }
 
     /** The certificates for the JDK's newer HTTP client, which also needs {@link #sslParameters}. */
@@ -157,7 +176,7 @@ public final class TlsContext {
         return versionsAndSuites(parameters);
     }
 
-    private SSLParameters versionsAndSuites(SSLParameters parameters) {
+    SSLParameters versionsAndSuites(SSLParameters parameters) {
         if (!config.enabledProtocols().isEmpty()) {
             parameters.setProtocols(config.enabledProtocols().toArray(String[]::new));
         }
@@ -171,20 +190,22 @@ public final class TlsContext {
         return config;
     }
 
-    /** The certificates in the key store that belong to private keys, leaf first; empty without a key store. */
+    /** The certificates in the key store that belong to private keys, without those of their CAs; empty without a key store. */
     public List<X509Certificate> ownCertificates() {
-        List<X509Certificate> certificates = new ArrayList<>();
-        try {
-            for (String alias : keyStore == null ? List.<String>of() : Collections.list(keyStore.aliases())) {
-                if (keyStore.isKeyEntry(alias)
-                        && keyStore.getCertificate(alias) instanceof X509Certificate certificate) {
-                    certificates.add(certificate);
-                }
-            }
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Could not read the loaded key store", e);
-        }
-        return certificates;
+        return ownChains().stream().map(chain -> chain.get(0)).toList();
+    }
+
+    List<List<X509Certificate>> ownChains() {
+        return Chains.ofKeys(keyStore);
+    }
+
+    /**
+     * The certificates that this context presents, with those of their CAs.
+     *
+     * @param use see {@link WatchedCertificate#use}
+     */
+    public List<WatchedCertificate> watched(String use) {
+        return WatchedCertificate.ofStores(use, keyStore, trustStore);
     }
 
     /**
@@ -246,8 +267,8 @@ public final class TlsContext {
         return factory.getKeyManagers();
     }
 
-    /** Returns the trust managers of a store; null for the certificates that the JDK trusts. */
-    private TrustManager[] trustManagers(KeyStore trustStore) throws GeneralSecurityException {
+    /** Returns the trust managers; null for the certificates that the JDK trusts. */
+    private TrustManager[] trustManagers() throws GeneralSecurityException {
         if (trustStore == null) {
             return null;
         }

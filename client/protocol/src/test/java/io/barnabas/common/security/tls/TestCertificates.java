@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -56,6 +57,23 @@ public final class TestCertificates {
         }
     }
 
+    private TestCertificates(Path dir, X509Bundle authority) {
+        this.dir = dir;
+        this.authority = authority;
+    }
+
+    /** Makes an intermediate authority below this one. Its key stores have the whole chain. */
+    public TestCertificates intermediate(Path dir, String distinguishedName, Instant from, Instant until)
+            throws GeneralSecurityException {
+        CertificateBuilder builder = builder(distinguishedName).notBefore(from).notAfter(until);
+        try {
+            return new TestCertificates(
+                    dir, builder.setIsCertificateAuthority(true).buildIssuedBy(authority));
+        } catch (Exception e) {
+            throw new GeneralSecurityException(e);
+        }
+    }
+
     /**
      * Issues a certificate for servers and clients.
      *
@@ -65,7 +83,16 @@ public final class TestCertificates {
      */
     public TestCertificates issue(String name, String distinguishedName, String... hosts)
             throws GeneralSecurityException {
-        CertificateBuilder builder = builder(distinguishedName);
+        return issue(name, builder(distinguishedName), hosts);
+    }
+
+    /** Issues a certificate for {@code CN=localhost} that is valid in this period. */
+    public TestCertificates issue(String name, Instant from, Instant until) throws GeneralSecurityException {
+        return issue(name, builder("CN=localhost").notBefore(from).notAfter(until), "localhost");
+    }
+
+    private TestCertificates issue(String name, CertificateBuilder builder, String... hosts)
+            throws GeneralSecurityException {
         GeneralName[] names = Arrays.stream(hosts)
                 .map(host ->
                         new GeneralName(host.matches("[0-9.]+") ? GeneralName.iPAddress : GeneralName.dNSName, host))
@@ -101,6 +128,11 @@ public final class TestCertificates {
         KeyStore store = empty(format);
         store.setKeyEntry(name, key, PASSWORD.toCharArray(), chain);
         return write(name, format, store);
+    }
+
+    /** The certificate with this name. */
+    public X509Certificate certificate(String name) {
+        return issued.get(name).getCertificate();
     }
 
     /** Writes the authority's certificate to a file, and returns it. */

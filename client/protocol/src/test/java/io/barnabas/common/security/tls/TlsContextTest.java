@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Await;
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.security.tls.TestCertificates.Format;
 import io.barnabas.common.security.tls.TlsConfig.ClientAuth;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +26,11 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.junit.jupiter.api.Tag;
@@ -255,5 +262,35 @@ class TlsContextTest {
         ConfigException refusal =
                 assertThrows(ConfigException.class, () -> TlsConfig.withPrefix("confluent.", Map.of(key, "a.Fips")));
         assertTrue(refusal.getMessage().contains(key), refusal.getMessage());
+    }
+
+    @Test
+    void shouldPresentARenewedCertificateOnTheNextSocketOfAnHttpClient() throws Exception {
+        // Given
+        TestCertificates authority = new TestCertificates(folder).issue("server", "CN=server", "localhost");
+        String stores = "ssl.keystore.type=PEM ssl.truststore.type=PEM";
+        Map<String, String> settings = settings(stores);
+        settings.put("ssl.truststore.location", authority.trustStore(Format.PEM).toString());
+        settings.put(
+                "ssl.keystore.location",
+                authority.keyStore("server", Format.PEM).toString());
+        TlsContext server = TlsContext.forServer(config(settings));
+        Path own = authority.issue("client", "CN=old").keyStore("client", Format.PEM);
+        settings.put("ssl.keystore.location", own.toString());
+        SSLSocketFactory sockets = TlsRenewal.clientSockets(config(settings));
+
+        // When
+        authority.issue("client", "CN=renewed").keyStore("client", Format.PEM);
+
+        // Then
+        InetAddress local = InetAddress.getLoopbackAddress();
+        try (ServerSocket port = server.sslContext().getServerSocketFactory().createServerSocket(0, 1, local);
+                SSLSocket client = (SSLSocket) sockets.createSocket(local, port.getLocalPort());
+                SSLSocket accepted = (SSLSocket) port.accept()) {
+            accepted.setNeedClientAuth(true);
+            CompletableFuture<SSLSession> session = CompletableFuture.supplyAsync(accepted::getSession);
+            client.startHandshake();
+            assertEquals("CN=renewed", Await.value(session).getPeerPrincipal().getName());
+        }
     }
 }

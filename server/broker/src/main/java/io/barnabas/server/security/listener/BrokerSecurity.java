@@ -7,6 +7,8 @@ import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.common.security.tls.TlsConfig.ClientAuth;
 import io.barnabas.common.security.tls.TlsContext;
+import io.barnabas.common.security.tls.TlsRenewal;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.Listener;
 import io.barnabas.server.config.ListenerSettings;
@@ -22,6 +24,7 @@ import io.barnabas.server.security.sasl.BrokerLogins;
 import io.barnabas.server.security.sasl.SaslServerFactory;
 import io.barnabas.server.security.sasl.SaslServerFactory.ScramAccounts;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +36,9 @@ import org.slf4j.LoggerFactory;
 
 /** The protection of all listeners and of the links to other brokers, from the configuration. Thread-safe. */
 public final class BrokerSecurity {
+    /** The start of the {@link WatchedCertificate#use} of a listener's certificate. The listener's name follows. */
+    public static final String LISTENER = "listener ";
+
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSecurity.class);
 
     private final ScramAccounts accounts;
@@ -40,7 +46,7 @@ public final class BrokerSecurity {
     private final CertificateExpiry expiry = new CertificateExpiry();
 
     @GuardedBy("this")
-    private final FileStates files = new FileStates();
+    private final Map<String, TlsRenewal> renewals = new HashMap<>();
 
     private volatile Map<String, ListenerSecurity> listeners = Map.of();
     /** The protection of the links, by the names of the listeners that brokers use among themselves. */
@@ -106,6 +112,7 @@ public final class BrokerSecurity {
     public synchronized void updateListeners(KafkaConfig newConfig, Map<String, ListenerSecurity> protections) {
         config = newConfig;
         listeners = Map.copyOf(protections);
+        renewals.keySet().retainAll(listeners.keySet());
     }
 
     /** The protection of a listener. */
@@ -133,53 +140,55 @@ public final class BrokerSecurity {
         return keys;
     }
 
-    /** Reads the certificates again, with changed settings. One that cannot be used leaves the present one in place. */
-    public synchronized void reconfigure(KafkaConfig newConfig) {
+    /** Takes changed settings, and {@link #renewCertificates renews the certificates} with them. */
+    public synchronized void reconfigure(KafkaConfig newConfig, long nowMs) {
         config = newConfig;
-        for (Listener listener : newConfig.listeners().listeners()) {
+        renewCertificates(nowMs);
+    }
+
+    /**
+     * Reads the certificates again whose files, variables or settings have changed. One that cannot be used leaves the present one in
+     * place. Call it every few seconds.
+     */
+    public synchronized void renewCertificates(long nowMs) {
+        for (Listener listener : config.listeners().listeners()) {
             ListenerSecurity security = listeners.get(listener.name());
-            if (security == null || security.tls() == null) {
-                continue;
-            }
-            try {
-                replace(listener, security);
-                LOG.info("Listener {} uses the certificate that was read again", listener.name());
-            } catch (ConfigException e) {
-                LOG.error(
-                        "The new certificate of listener {} cannot be used. The previous one stays in use: {}",
-                        listener.name(),
-                        e.getMessage());
+            if (security != null && security.tls() != null) {
+                renew(config, listener.name(), security, nowMs);
             }
         }
     }
 
     @GuardedBy("this")
-    private void replace(Listener listener, ListenerSecurity security) {
-        ListenerSettings settings = new ListenerSettings(config, listener.name());
-        TlsContext renewed = TlsContext.forServer(serverTls(settings, listener.securityProtocol()));
-        renewed.throwIfKeysDoNotMatch();
-        TlsChangeRules.throwIfNoReplacement(
-                config, listener.name(), security.tls().ownCertificates(), renewed);
-        ClientSecurity link = links.get(listener.name());
-        if (link != null) {
+    private void renew(KafkaConfig config, String listener, ListenerSecurity security, long nowMs) {
+        TlsContext present = security.tls();
+        TlsContext renewed = renewals.computeIfAbsent(
+                        listener, name -> new TlsRenewal(use(name), TlsContext::forServer))
+                .renew(
+                        present,
+                        () -> serverTls(new ListenerSettings(config, listener), security.protocol()),
+                        next -> TlsChangeRules.throwIfNoReplacement(config, listener, present.ownCertificates(), next),
+                        nowMs);
+        if (renewed != present) {
             // The links share the checked context. The files could change before a second read.
-            links.put(listener.name(), new ClientSecurity(link.protocol(), renewed, link.login()));
+            links.computeIfPresent(
+                    listener, (name, link) -> new ClientSecurity(link.protocol(), renewed, link.login()));
+            security.replaceTls(renewed);
         }
-        security.replaceTls(renewed);
     }
 
-    /** Reads certificates again if their files have changed, and warns if one expires soon. Call it every few seconds. */
+    /** Renews the certificates, and warns if one expires soon. */
     public synchronized void checkCertificates(long nowMs) {
-        Set<String> locations = new TreeSet<>();
+        renewCertificates(nowMs);
         listeners.forEach((name, security) -> {
             if (security.tls() != null) {
-                locations.addAll(security.tls().config().files());
-                expiry.check("listener " + name, security.tls(), nowMs);
+                expiry.check(use(name), security.tls(), nowMs);
             }
         });
-        if (files.haveChanged(locations)) {
-            reconfigure(config);
-        }
+    }
+
+    private static String use(String listener) {
+        return LISTENER + listener;
     }
 
     private ListenerSecurity listenerSecurity(KafkaConfig config, Listener listener) {
@@ -234,7 +243,7 @@ public final class BrokerSecurity {
 
     /** Returns a listener's TLS settings. Clients of SASL_SSL need no certificate unless their own listener requires it. */
     private static TlsConfig serverTls(ListenerSettings settings, SecurityProtocol protocol) {
-        TlsConfig tls = TlsConfig.of(settings.tls());
+        TlsConfig tls = TlsConfig.of(settings.currentTls());
         return protocol == SecurityProtocol.SASL_SSL && !settings.isOwn(SslConfigs.SSL_CLIENT_AUTH)
                 ? tls.withClientAuth(ClientAuth.NONE)
                 : tls;
@@ -256,7 +265,7 @@ public final class BrokerSecurity {
         return new ClientSecurity(
                 protocol,
                 protocol.usesTls()
-                        ? TlsContext.forClient(TlsConfig.of(new ListenerSettings(config, listener).tls()))
+                        ? TlsContext.forClient(TlsConfig.of(new ListenerSettings(config, listener).currentTls()))
                         : null,
                 protocol.usesSasl()
                         ? new BrokerLogins(config, listener)

@@ -81,13 +81,13 @@ class CertificateReloadTest {
                 "ssl.truststore.location", write(trusted).toString(),
                 "ssl.truststore.password", "secret"));
         security = new BrokerSecurity(config, (mechanism, name, isToken) -> null);
-        security.checkCertificates(0);
+        security.renewCertificates(System.currentTimeMillis());
     }
 
     private void switchTo(Path file) throws IOException {
         Files.delete(folder.resolve("current"));
         Files.createSymbolicLink(folder.resolve("current"), file);
-        security.checkCertificates(0);
+        security.renewCertificates(System.currentTimeMillis());
     }
 
     private void assertUses(PrivateKeyEntry expected, String listener) {
