@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.security.tls.TlsConfig;
-import io.barnabas.common.security.tls.TlsContext;
+import io.barnabas.common.security.tls.TlsRenewal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -35,7 +35,7 @@ public record RestClient(SSLSocketFactory sockets, boolean verifiesHostName, Lim
     public record Response(int status, byte[] body) {}
 
     /**
-     * A client with the certificates of {@code ssl.*} settings.
+     * A client with the certificates of {@code ssl.*} settings. A new connection uses renewed files.
      *
      * @param tls empty for the JDK's trusted certificates
      * @throws io.barnabas.common.config.ConfigException if a certificate cannot be read
@@ -43,10 +43,7 @@ public record RestClient(SSLSocketFactory sockets, boolean verifiesHostName, Lim
     public static RestClient of(Optional<TlsConfig> tls, Limits limits) {
         return tls.isEmpty()
                 ? new RestClient(null, true, limits)
-                : new RestClient(
-                        TlsContext.forClient(tls.get()).socketFactory(),
-                        tls.get().verifiesHostName(),
-                        limits);
+                : new RestClient(TlsRenewal.clientSockets(tls.get()), tls.get().verifiesHostName(), limits);
     }
 
     /** The {@code Authorization} header of HTTP Basic authentication for {@code user:password}. */
