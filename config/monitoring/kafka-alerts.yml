@@ -361,14 +361,17 @@ groups:
             bin/kafka-clients.sh --bootstrap-server HOST:9092 shows it. Give that client larger batches, or limit it with the quota
             producer_byte_rate or request_percentage (docs/security/quotas.md).
 
+      # The renewal is due in the last tenth of a certificate's lifetime, and at most 30 days before its end.
       - alert: KafkaCertificateExpires
-        expr: min by (job, instance, listener) (kafka_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+        expr: kafka_certificate_expiry_timestamp_seconds and kafka_certificate_renewal_due_timestamp_seconds <= time()
         labels: {severity: warning}
         annotations:
           summary: >-
-            The certificate of listener {{ $labels.listener }} on {{ $labels.instance }}
-            {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}
-          description: "Replace the keystore file. The broker reads it again by itself."
+            The certificate {{ $labels.subject }} is valid only until {{ $value | humanizeTimestamp }}.
+            It is used by {{ $labels.use }}, as seen by {{ $labels.instance }}
+          description: >-
+            After that date, new connections fail. Replace the certificate's file. A broker reads it again by itself,
+            but a ZooKeeper server may need a restart. See "Certificates that expire" in docs/security.md.
 
   # These rules also work with ZooKeeper's own Prometheus provider.
   - name: zookeeper

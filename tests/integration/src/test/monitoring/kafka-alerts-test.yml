@@ -50,7 +50,8 @@ tests:
       - {series: 'kafka_consumergroup_messages_without_commit{job="kafka",instance="b2",consumergroup="stuck",topic="t"}', values: 2000+10x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="stuck"}', values: 1+0x60}
       - {series: 'kafka_server_sharepartitionmetrics_archivingmessagecount{job="kafka",instance="b2",group="s",topic="t",partition="0"}', values: 3+0x60}
-      - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",listener="SSL",subject="CN=b2"}', values: 864000+0x60}
+      - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",subject="CN=z1",use="ZooKeeper server z1:2182"}', values: 864000+0x60}
+      - {series: 'kafka_certificate_renewal_due_timestamp_seconds{job="kafka",instance="b2",subject="CN=z1",use="ZooKeeper server z1:2182"}', values: 0+0x60}
       - {series: 'up{job="zookeeper",instance="z1"}', values: 0+0x60}
       - {series: 'up{job="zookeeper",instance="z2"}', values: 1+0x60}
       - {series: 'updatelatency_sum{job="zookeeper",instance="z2"}', values: 0+2000x60}
@@ -141,7 +142,9 @@ tests:
       - {series: 'kafka_consumergroup_messages_without_commit{job="kafka",instance="b2",consumergroup="console-consumer-7",topic="t"}', values: 2000+10x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="console-consumer-7"}', values: 1+0x60}
       - {series: 'kafka_server_sharepartitionmetrics_archivingmessagecount{job="kafka",instance="b2",group="s",topic="t",partition="0"}', values: 0+0x60}
-      - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",listener="SSL",subject="CN=b2"}', values: 8640000+0x60}
+      # A certificate that lives for a day, and whose renewal is not due yet.
+      - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",subject="CN=b2",use="listener SSL"}', values: 86400+0x60}
+      - {series: 'kafka_certificate_renewal_due_timestamp_seconds{job="kafka",instance="b2",subject="CN=b2",use="listener SSL"}', values: 77760+0x60}
       - {series: 'up{job="zookeeper",instance="z1"}', values: 1+0x60}
       - {series: 'up{job="zookeeper",instance="z2"}', values: 1+0x60}
       - {series: 'quorum_size{job="zookeeper",instance="z2"}', values: 3+0x60}

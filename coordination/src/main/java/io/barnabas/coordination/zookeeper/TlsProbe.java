@@ -37,7 +37,7 @@ final class TlsProbe {
     }
 
     /** A socket that is not connected yet. */
-    Socket newSocket() throws IOException {
+    SSLSocket newSocket() throws IOException {
         try {
             SSLSocket socket = context.createSSLSocket();
             if (TlsProperties.verifiesHostNames(client)) {

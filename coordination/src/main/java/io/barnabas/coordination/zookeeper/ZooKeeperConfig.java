@@ -26,7 +26,7 @@ public record ZooKeeperConfig(
     }
 
     /** Whether connections use TLS: by the broker's setting or, without one, by ZooKeeper's system property. */
-    boolean tls() {
+    public boolean tls() {
         String setting = security.get("zookeeper.ssl.client.enable");
         return setting == null ? Boolean.getBoolean(SECURE_CLIENT) : Boolean.parseBoolean(setting);
     }

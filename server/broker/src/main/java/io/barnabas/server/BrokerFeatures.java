@@ -1,6 +1,7 @@
 package io.barnabas.server;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.StorageContext;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +55,11 @@ public final class BrokerFeatures {
     }
 
     /** Creates the other features, and appends {@link BrokerPorts.Storage#logFeatures}. */
-    public static BrokerFeatures of(FeatureContext context, BrokerPorts.Storage storage, Auditor auditor) {
+    public static BrokerFeatures of(
+            FeatureContext context,
+            BrokerPorts.Storage storage,
+            Auditor auditor,
+            Supplier<List<WatchedCertificate>> certificates) {
         var levels = new ClusterFeatures(
                 context.config(),
                 context.coordination(),
@@ -86,7 +92,7 @@ public final class BrokerFeatures {
                 new TokenFeature(context),
                 new AuditFeature(auditor),
                 new ClientsFeature(context),
-                new CoreFeatures.ReplicaChecks(context, storage.logs(), storage.logManager(), levels),
+                new CoreFeatures.ReplicaChecks(context, storage.logs(), storage.logManager(), levels, certificates),
                 new RestartFeature(context, storage.logManager()),
                 new BalancerFeature(context)));
         if (storage.store() != null) {

@@ -15,6 +15,7 @@ import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.network.listener.SocketServerBindException;
 import io.barnabas.server.plugin.PluginHost;
 import io.barnabas.server.security.listener.BrokerSecurity;
+import io.barnabas.server.security.listener.CertificateWatch;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.security.listener.UserCredentials;
 import java.util.Collection;
@@ -42,6 +43,7 @@ final class BrokerListeners implements BrokerReconfigurable {
     private final long storeTimeoutMs;
     private final UserCredentials credentials;
     private final BrokerSecurity security;
+    private final CertificateWatch certificates;
     private SocketServer socketServer;
     private DynamicBrokerConfig dynamicConfig;
     private CompletableFuture<?> lastChange = CompletableFuture.completedFuture(null);
@@ -52,6 +54,7 @@ final class BrokerListeners implements BrokerReconfigurable {
      * Sets up the security of the configured listeners. Blocks until the credentials of users are read, if a listener needs them.
      *
      * @param tokens null if there are no delegation tokens
+     * @param blocking reads the certificates of outgoing connections
      * @throws StartupException if a listener cannot be protected as its settings say
      */
     BrokerListeners(
@@ -60,6 +63,7 @@ final class BrokerListeners implements BrokerReconfigurable {
             Supplier<DelegationTokens> tokens,
             PluginHost plugins,
             ScheduledExecutorService scheduler,
+            Executor blocking,
             Time time) {
         this.coordination = coordination;
         this.scheduler = scheduler;
@@ -78,11 +82,16 @@ final class BrokerListeners implements BrokerReconfigurable {
         } catch (ConfigException e) {
             throw new StartupException(e.getMessage(), e);
         }
+        this.certificates = new CertificateWatch(config, security::certificates, blocking);
         prepare(security.listeners(config).values());
     }
 
     BrokerSecurity security() {
         return security;
+    }
+
+    CertificateWatch certificates() {
+        return certificates;
     }
 
     /** Follows changed settings from now on. */
@@ -140,10 +149,16 @@ final class BrokerListeners implements BrokerReconfigurable {
                     "the credentials of users", credentials.start(), storeTimeoutMs, coordination::connectionProblem);
             usesScram = true;
         }
-        if (!usesTls && listeners.stream().anyMatch(listener -> listener.tls() != null)) {
-            scheduler.scheduleWithFixedDelay(
-                    () -> security.checkCertificates(time.milliseconds()), 0, CERTIFICATE_CHECK_S, TimeUnit.SECONDS);
+        if (!usesTls
+                && (certificates.hasOutgoing() || listeners.stream().anyMatch(listener -> listener.tls() != null))) {
+            scheduler.scheduleWithFixedDelay(this::checkCertificates, 0, CERTIFICATE_CHECK_S, TimeUnit.SECONDS);
             usesTls = true;
         }
+    }
+
+    private void checkCertificates() {
+        long nowMs = time.milliseconds();
+        security.renewCertificates(nowMs);
+        certificates.check(nowMs);
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.server;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.feature.tier.store.StoreCalls;
 import io.barnabas.server.handler.Auditor;
@@ -13,6 +14,7 @@ import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.validation.SchemaIds;
+import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -30,6 +32,7 @@ import java.util.function.Supplier;
  * @param authorizer decides what clients may do
  * @param observer sees every request
  * @param auditor sees changes, denials and failed logins
+ * @param certificates the certificates of its connections, whose expiry it reports
  * @param metrics the registry for the metrics of its components
  * @param plugins third-party code that takes part in requests
  */
@@ -45,6 +48,7 @@ public record BrokerPorts(
         Authorizer authorizer,
         RequestObserver observer,
         Auditor auditor,
+        Supplier<List<WatchedCertificate>> certificates,
         Metrics metrics,
         BrokerPlugins plugins) {
     /**

@@ -2,6 +2,7 @@ package io.barnabas.server;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.metadata.LeaderlessPartition;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.request.BrokerCallers.Caller;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
  *
  * @param brokerId this broker
  * @param clusterId the cluster that it belongs to
+ * @param certificates see {@link io.barnabas.server.security.listener.CertificateWatch}
  * @param logDirs its log directories
  * @param whyNotStarted what its start is still waiting for; empty once it serves clients. The text needs no login
  * @param isReady whether it is registered in ZooKeeper, and has got metadata from a controller
@@ -38,6 +40,7 @@ public record BrokerView(
         Broker broker,
         Metrics metrics,
         BrokerSecurity security,
+        Supplier<List<WatchedCertificate>> certificates,
         Collection<LogDir> logDirs,
         Supplier<Optional<String>> whyNotStarted,
         BooleanSupplier isReady,

@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.server.config.KafkaConfig;
@@ -26,6 +27,7 @@ import io.barnabas.storage.manager.LogManager;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The services of the core that start and stop among the features. */
 public final class CoreFeatures {
@@ -90,7 +92,12 @@ public final class CoreFeatures {
         private final TombstoneHolds holds;
         private final BrokerProblems problems;
 
-        ReplicaChecks(FeatureContext context, PartitionLogs logs, LogManager logManager, ClusterFeatures levels) {
+        ReplicaChecks(
+                FeatureContext context,
+                PartitionLogs logs,
+                LogManager logManager,
+                ClusterFeatures levels,
+                Supplier<List<WatchedCertificate>> certificates) {
             ReplicaManager replicas = context.replicaManager();
             this.context = context;
             this.leaders = context.brokerClient(Permissions.BROKER_LIST_OFFSETS_ID);
@@ -121,6 +128,7 @@ public final class CoreFeatures {
                     context.time(),
                     context.coordination()::isRestored,
                     () -> Optional.ofNullable(levels.levels().transactionsObstacle()),
+                    certificates,
                     context.metrics());
         }
 

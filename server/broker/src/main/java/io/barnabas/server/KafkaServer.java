@@ -193,8 +193,7 @@ public final class KafkaServer {
             BrokerListeners listeners = assemble(brokerId, clusterId, overrides);
             socketServer.throwIfNotBindable();
             coordination.throwIfIdIsTaken(brokerId, Listeners.advertised(config, unbound -> 0));
-            monitoring.start(
-                    view(brokerId, clusterId, listeners.security(), overrides), clusterId, socketServer, threads);
+            monitoring.start(view(brokerId, clusterId, listeners, overrides), clusterId, socketServer, threads);
             loadLogs(overrides);
             awaitZooKeeper();
             if (!stopRequested.isDone()) {
@@ -335,7 +334,13 @@ public final class KafkaServer {
     /** Creates the broker and its socket server, and reads the credentials, ACLs and quotas. It opens no port. */
     private BrokerListeners assemble(int brokerId, String clusterId, TopicOverrides overrides) {
         BrokerListeners listeners = new BrokerListeners(
-                config, coordination, () -> broker.delegationTokens(), plugins, threads.scheduler(), time);
+                config,
+                coordination,
+                () -> broker.delegationTokens(),
+                plugins,
+                threads.scheduler(),
+                executors().slowWork().apply("certificates"),
+                time);
         BrokerSecurity security = listeners.security();
         links = new NettyBrokerLinks(
                 brokerId,
@@ -362,6 +367,7 @@ public final class KafkaServer {
                         loaded.authorizer() == null ? authorizer() : loaded.authorizer(),
                         monitoring.observer(config, time),
                         auditor,
+                        listeners.certificates()::all,
                         monitoring.metrics(),
                         loaded));
         links.followAddresses(broker::endPointOf);
@@ -427,7 +433,7 @@ public final class KafkaServer {
         });
     }
 
-    private BrokerView view(int brokerId, String clusterId, BrokerSecurity security, TopicOverrides overrides) {
+    private BrokerView view(int brokerId, String clusterId, BrokerListeners listeners, TopicOverrides overrides) {
         CatchUpProbe probe =
                 new CatchUpProbe(brokerId, broker.replicaManager(), broker.metadataCache(), overrides::hasTopics, time);
         return new BrokerView(
@@ -436,7 +442,8 @@ public final class KafkaServer {
                 config,
                 broker,
                 monitoring.metrics(),
-                security,
+                listeners.security(),
+                listeners.certificates()::all,
                 logManager.logDirs(),
                 this::whyNotStarted,
                 () -> coordination.brokerEpoch() != BrokerRegistration.NO_EPOCH

@@ -68,7 +68,7 @@ class BrokerListenersTest {
                     new Metrics()),
             new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
     private final BrokerListeners listeners =
-            new BrokerListeners(CONFIG, coordination, () -> null, null, threads, Time.SYSTEM);
+            new BrokerListeners(CONFIG, coordination, () -> null, null, threads, Runnable::run, Time.SYSTEM);
     private final SocketServer server = new SocketServer(
             Listeners.socketServerConfig(1, CONFIG, listeners.security()),
             new RequestHandlers(

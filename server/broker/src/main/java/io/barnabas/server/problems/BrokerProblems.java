@@ -12,6 +12,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.ReportedProblem;
 import io.barnabas.metadata.TopicHold;
@@ -73,6 +74,7 @@ public final class BrokerProblems {
     private final Time time;
     private final BooleanSupplier isRestored;
     private final Supplier<Optional<String>> transactionsObstacle;
+    private final Supplier<List<WatchedCertificate>> certificates;
     private final Metrics metrics;
 
     /**
@@ -92,6 +94,7 @@ public final class BrokerProblems {
             Time time,
             BooleanSupplier isRestored,
             Supplier<Optional<String>> transactionsObstacle,
+            Supplier<List<WatchedCertificate>> certificates,
             Metrics metrics) {
         this.replicas = replicas;
         this.logs = logs;
@@ -103,6 +106,7 @@ public final class BrokerProblems {
         this.time = time;
         this.isRestored = isRestored;
         this.transactionsObstacle = transactionsObstacle;
+        this.certificates = certificates;
         this.metrics = metrics;
         metrics.gauge(
                 MetricName.of("kafka.log", "LogManager", "StrayLogCount"),
@@ -128,7 +132,7 @@ public final class BrokerProblems {
     public DescribeProblemsResponseData describe() {
         return new DescribeProblemsResponseData()
                 .setProblems(Stream.of(
-                                List.of(noZooKeeper(), links.describe(), wrongClock()),
+                                List.of(certificates(true), noZooKeeper(), links.describe(), wrongClock()),
                                 List.of(
                                         failedDirectories(),
                                         hangingDirectories(),
@@ -139,10 +143,26 @@ public final class BrokerProblems {
                                 List.of(stalledLeaders()),
                                 List.of(stuckFollowers(), HeldTombstones.describe(holds.get(), metadata.image())),
                                 List.of(blockedDeletions(), lateTransactions(), unknownTopics(), strayLogs()),
-                                List.of(oldZooKeeper(), unconfirmedSettings(), fullHeap(), unprotectedTransactions()))
+                                List.of(oldZooKeeper(), unconfirmedSettings(), fullHeap(), unprotectedTransactions()),
+                                List.of(certificates(false)))
                         .flatMap(List::stream)
                         .filter(problem -> problem.count() > 0)
                         .toList());
+    }
+
+    /** Expired certificates can be the cause of other problems, so they are reported apart from those that only expire soon. */
+    private DescribedProblem certificates(boolean expired) {
+        DescribedProblem problem = problem(
+                expired ? "Expired certificates" : "Certificates that expire soon",
+                "After that date, new connections fail. Replace the certificate's file. A broker needs no restart for"
+                        + " that, and its logs/server.log says if it has refused the new file. A ZooKeeper server may"
+                        + " need one. See \"Certificates that expire\" in docs/security.md.");
+        long nowMs = time.milliseconds();
+        List<WatchedCertificate> selected = certificates.get().stream()
+                .filter(each -> each.hasExpired(nowMs) == expired)
+                .toList();
+        WatchedCertificate.warnings(selected, nowMs).forEach(warning -> add(problem, "", warning));
+        return problem;
     }
 
     private DescribedProblem noZooKeeper() {

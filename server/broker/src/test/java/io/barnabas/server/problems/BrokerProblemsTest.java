@@ -16,6 +16,8 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicS
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.security.tls.TestCertificates;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.coordination.LinkFailure;
 import io.barnabas.coordinator.common.ShardMemory;
 import io.barnabas.metadata.BrokenLinks;
@@ -33,6 +35,8 @@ import io.barnabas.storage.manager.LogManagers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +56,7 @@ class BrokerProblemsTest {
     private BrokerProblems problems;
     private List<Hold> holds = List.of();
     private List<LinkFailure> brokenLinks = List.of();
+    private List<WatchedCertificate> certificates = List.of();
     private boolean isRestored;
     private String transactionsObstacle;
 
@@ -73,6 +78,7 @@ class BrokerProblemsTest {
                 time,
                 () -> isRestored,
                 () -> Optional.ofNullable(transactionsObstacle),
+                () -> certificates,
                 broker.metrics);
     }
 
@@ -90,6 +96,23 @@ class BrokerProblemsTest {
 
         update("orders");
         assertEquals(List.of(), titles());
+    }
+
+    @Test
+    void shouldNameACertificateBeforeAndAfterItExpires(@TempDir Path dir) throws Exception {
+        // Given
+        Instant from = Instant.ofEpochMilli(time.milliseconds());
+        TestCertificates authority = new TestCertificates(dir).issue("own", from, from.plus(Duration.ofDays(90)));
+        certificates = List.of(new WatchedCertificate("listener SSL", authority.certificate("own"), false));
+        assertEquals(List.of(), titles());
+
+        // When, then
+        time.pass(88, TimeUnit.DAYS);
+        assertEquals(List.of("Certificates that expire soon"), titles());
+        assertTrue(examples().get(0).startsWith("The certificate CN=localhost of listener SSL expires on "));
+
+        time.pass(3, TimeUnit.DAYS);
+        assertEquals(List.of("Expired certificates"), titles());
     }
 
     @Test

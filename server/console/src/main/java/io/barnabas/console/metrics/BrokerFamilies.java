@@ -1,17 +1,18 @@
 package io.barnabas.console.metrics;
 
-import io.barnabas.common.security.tls.TlsContext;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.console.metrics.MetricFamily.Type;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
-import io.barnabas.server.config.Listener;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.space.DiskSpace.Room;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
@@ -64,28 +65,39 @@ final class BrokerFamilies {
         });
     }
 
-    private record Certificate(String listener, X509Certificate certificate) {}
+    /** When the watched certificates expire, and when their renewal is due. */
+    static List<MetricFamily<?>> ofCertificates(List<WatchedCertificate> watched) {
+        // Two certificates can have the same subject, such as one with an RSA key and one with an EC key. Their labels
+        // would be equal, which Prometheus rejects.
+        Map<List<String>, WatchedCertificate> earliest = new LinkedHashMap<>();
+        watched.stream()
+                .sorted(Comparator.comparingLong(WatchedCertificate::expiryMs))
+                .forEach(each -> earliest.putIfAbsent(List.of(each.use(), each.subject()), each));
+        List<WatchedCertificate> all = List.copyOf(earliest.values());
+        return List.of(
+                ofCertificate(
+                        "expiry",
+                        "When a certificate expires, in seconds since 1970",
+                        all,
+                        WatchedCertificate::expiryMs),
+                ofCertificate(
+                        "renewal_due",
+                        "From when a certificate is reported as expiring soon, in seconds since 1970",
+                        all,
+                        WatchedCertificate::dueMs));
+    }
 
-    /** When the certificates of listeners expire. */
-    static List<MetricFamily<?>> ofCertificates(List<Listener> listeners, BrokerSecurity security) {
-        List<Certificate> certificates = new ArrayList<>();
-        for (Listener listener : listeners) {
-            TlsContext tls = security.listener(listener.name()).tls();
-            if (tls != null) {
-                tls.ownCertificates().forEach(each -> certificates.add(new Certificate(listener.name(), each)));
-            }
-        }
-        return List.of(new MetricFamily<>(
-                "kafka_certificate_expiry_timestamp_seconds",
-                Type.GAUGE,
-                "When the certificate of a listener expires, in seconds since 1970",
-                certificates,
-                (each, out) -> out.sample()
-                        .label("listener", each.listener())
-                        .label(
-                                "subject",
-                                each.certificate().getSubjectX500Principal().getName())
-                        .value(TimeUnit.MILLISECONDS.toSeconds(
-                                each.certificate().getNotAfter().getTime()))));
+    private static MetricFamily<WatchedCertificate> ofCertificate(
+            String name, String help, List<WatchedCertificate> all, ToLongFunction<WatchedCertificate> timeMs) {
+        return new MetricFamily<>(
+                "kafka_certificate_" + name + "_timestamp_seconds", Type.GAUGE, help, all, (each, out) -> {
+                    out.sample();
+                    if (each.use().startsWith(BrokerSecurity.LISTENER)) {
+                        out.label("listener", each.use().substring(BrokerSecurity.LISTENER.length()));
+                    }
+                    out.label("subject", each.subject())
+                            .label("use", each.use())
+                            .value(TimeUnit.MILLISECONDS.toSeconds(timeMs.applyAsLong(each)));
+                });
     }
 }

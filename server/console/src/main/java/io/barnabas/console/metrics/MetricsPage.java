@@ -27,8 +27,7 @@ public final class MetricsPage {
                 PartitionFamilies.of(broker.broker().replicaManager()::forEachPartition, metadata, allPartitions));
         families.addAll(BrokerFamilies.ofCluster(metadata, broker.brokerId()));
         families.addAll(BrokerFamilies.ofDisks(broker.logDirs()));
-        families.addAll(
-                BrokerFamilies.ofCertificates(broker.config().listeners().listeners(), broker.security()));
+        families.addAll(BrokerFamilies.ofCertificates(broker.certificates().get()));
         families.addAll(ProcessFamilies.all());
         return groups.latest().thenApply(latest -> {
             families.addAll(GroupFamilies.of(latest));

@@ -8,6 +8,8 @@ import io.barnabas.common.message.UpdateMetadataRequestData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataBroker;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicState;
+import io.barnabas.common.security.tls.TestCertificates;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.storage.log.LogDir;
 import io.barnabas.storage.manager.LogEnvironment;
@@ -15,8 +17,10 @@ import io.barnabas.storage.space.DiskSpace;
 import io.barnabas.storage.space.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BrokerFamiliesTest {
     private static final int CONTROLLER = 2;
@@ -80,6 +84,22 @@ class BrokerFamiliesTest {
         dir.space().look();
         dir.failed("Writing failed", new IOException("Input/output error"));
         assertDisk("kafka_log_directory_refuses_writes{logDirectory=\"data\"} 1");
+    }
+
+    @Test
+    void shouldShowTheEarlierOfTwoCertificatesWithTheSameSubject(@TempDir Path folder) throws Exception {
+        TestCertificates authority = new TestCertificates(folder)
+                .issue("later", Instant.ofEpochSecond(1000), Instant.ofEpochSecond(3000))
+                .issue("earlier", Instant.ofEpochSecond(1000), Instant.ofEpochSecond(2000));
+        List<WatchedCertificate> watched = List.of(
+                new WatchedCertificate("listener SSL", authority.certificate("later"), false),
+                new WatchedCertificate("listener SSL", authority.certificate("earlier"), false));
+        String labels = "{listener=\"SSL\",subject=\"CN=localhost\",use=\"listener SSL\"}";
+        assertEquals(
+                List.of(
+                        "kafka_certificate_expiry_timestamp_seconds" + labels + " 2000",
+                        "kafka_certificate_renewal_due_timestamp_seconds" + labels + " 1900"),
+                Samples.of(BrokerFamilies.ofCertificates(watched)));
     }
 
     private void assertDisk(String... expected) throws IOException {

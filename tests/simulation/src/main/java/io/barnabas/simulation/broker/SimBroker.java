@@ -448,6 +448,7 @@ public final class SimBroker {
                 authorizer(),
                 RequestObserver.NONE,
                 Auditor.NONE,
+                List::of,
                 new Metrics(),
                 BrokerPlugins.NONE);
     }

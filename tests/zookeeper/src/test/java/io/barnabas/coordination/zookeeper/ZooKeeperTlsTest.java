@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.Await;
 import io.barnabas.common.security.tls.TestCertificates;
 import io.barnabas.common.security.tls.TestCertificates.Format;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
@@ -97,6 +98,28 @@ class ZooKeeperTlsTest {
         // Then
         assertEquals(
                 "standalone", new ZooKeeperRoles(config, LIMIT_MS).read().get(0).role());
+    }
+
+    @Test
+    void shouldReadTheCertificatesOfBothEndsAlthoughAServerIsDown() throws Exception {
+        // Given
+        trust(certificates.trustStore(Format.PKCS12));
+        identify(certificates.keyStore("broker", Format.PEM));
+        connect(server.secureAddress()).close();
+        String servers = "localhost:1," + server.secureAddress();
+
+        // When
+        List<WatchedCertificate> found =
+                ZooKeeperCertificates.read(new ZooKeeperConfig(servers, LIMIT_MS, LIMIT_MS, false, settings));
+
+        // Then
+        assertEquals(
+                List.of(
+                        "the broker's connection to ZooKeeper: CN=broker,O=Test",
+                        "the broker's connection to ZooKeeper: CN=Test authority",
+                        "ZooKeeper server " + server.secureAddress() + ": CN=zookeeper",
+                        "ZooKeeper server " + server.secureAddress() + ": CN=Test authority"),
+                found.stream().map(each -> each.use() + ": " + each.subject()).toList());
     }
 
     @ParameterizedTest

@@ -23,11 +23,14 @@ import io.barnabas.server.security.plugin.ListenerPlugins;
 import io.barnabas.server.security.sasl.BrokerLogins;
 import io.barnabas.server.security.sasl.SaslServerFactory;
 import io.barnabas.server.security.sasl.SaslServerFactory.ScramAccounts;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -43,7 +46,6 @@ public final class BrokerSecurity {
 
     private final ScramAccounts accounts;
     private final PluginHost host;
-    private final CertificateExpiry expiry = new CertificateExpiry();
 
     @GuardedBy("this")
     private final Map<String, TlsRenewal> renewals = new HashMap<>();
@@ -177,14 +179,15 @@ public final class BrokerSecurity {
         }
     }
 
-    /** Renews the certificates, and warns if one expires soon. */
-    public synchronized void checkCertificates(long nowMs) {
-        renewCertificates(nowMs);
-        listeners.forEach((name, security) -> {
+    /** The certificates that the listeners present. The links to other brokers and the HTTP listener present the same ones. */
+    public List<WatchedCertificate> certificates() {
+        List<WatchedCertificate> certificates = new ArrayList<>();
+        new TreeMap<>(listeners).forEach((name, security) -> {
             if (security.tls() != null) {
-                expiry.check(use(name), security.tls(), nowMs);
+                certificates.addAll(security.tls().watched(use(name)));
             }
         });
+        return certificates;
     }
 
     private static String use(String listener) {

@@ -8,23 +8,16 @@ import io.barnabas.server.config.KafkaConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStore.PrivateKeyEntry;
-import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import org.apache.log4j.Level;
-import org.apache.log4j.Logger;
-import org.apache.log4j.PatternLayout;
-import org.apache.log4j.WriterAppender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -81,7 +74,6 @@ class CertificateReloadTest {
                 "ssl.truststore.location", write(trusted).toString(),
                 "ssl.truststore.password", "secret"));
         security = new BrokerSecurity(config, (mechanism, name, isToken) -> null);
-        security.renewCertificates(System.currentTimeMillis());
     }
 
     private void switchTo(Path file) throws IOException {
@@ -167,35 +159,5 @@ class CertificateReloadTest {
         switchTo(write());
         // Then
         assertUses(PRESENT, "EXTERNAL");
-    }
-
-    private long warningsAt(long nowMs) {
-        StringWriter log = new StringWriter();
-        WriterAppender appender = new WriterAppender(new PatternLayout("%m%n"), log);
-        Logger logger = Logger.getLogger(CertificateExpiry.class);
-        logger.setLevel(Level.WARN);
-        logger.addAppender(appender);
-        try {
-            security.checkCertificates(nowMs);
-        } finally {
-            logger.removeAppender(appender);
-            logger.setLevel(null);
-        }
-        return log.toString().lines().count();
-    }
-
-    @Test
-    void shouldWarnDailyAboutEachCertificateThatExpiresSoon() throws Exception {
-        // Given
-        start(PRESENT, RENEWED);
-        switchTo(write(PRESENT, RENEWED));
-        X509Certificate certificate = (X509Certificate) PRESENT.getCertificate();
-        long expiresMs = certificate.getNotAfter().getTime();
-        long dayMs = TimeUnit.DAYS.toMillis(1);
-        // When, then
-        assertEquals(0, warningsAt(expiresMs - 60 * dayMs));
-        assertEquals(2, warningsAt(expiresMs - dayMs));
-        assertEquals(0, warningsAt(expiresMs - 1));
-        assertEquals(2, warningsAt(expiresMs));
     }
 }
