@@ -60,6 +60,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- TestCertificates needs it. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-pkitesting</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Tests only: a ZooKeeper to ask. -->
     <dependency>
       <groupId>org.apache.curator</groupId>

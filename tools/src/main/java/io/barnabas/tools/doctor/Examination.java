@@ -71,7 +71,7 @@ final class Examination {
     }
 
     /** The name that TLS and Kerberos check, which {@code client.dns.lookup} can replace for a bootstrap server. */
-    private String hostOf(Server server, InetAddress address) {
+    String hostOf(Server server, InetAddress address) {
         return ClientConfigs.usesCanonicalNames(settings) && servers.contains(server)
                 ? address.getCanonicalHostName()
                 : server.host();

@@ -7,6 +7,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.security.ClientSecurity;
+import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot;
@@ -99,7 +100,7 @@ final class Preflight {
                 "listeners",
                 config != null && config.refusals().isEmpty(),
                 "have their certificates and logins",
-                found -> security = new BrokerSecurity(config, (mechanism, name, isToken) -> null));
+                this::listeners);
         LogDirCheck dirs = config == null ? null : new LogDirCheck(config);
         check(
                 "log.dirs",
@@ -121,6 +122,12 @@ final class Preflight {
         check("records", known, "of groups and transactions are intact", found -> heap.records(found));
         check("cluster", known, "is healthy, and stays available without broker " + brokerId, this::cluster);
         return results;
+    }
+
+    private void listeners(List<Finding> findings) {
+        security = new BrokerSecurity(config, (mechanism, name, isToken) -> null);
+        WatchedCertificate.warnings(security.certificates(), System.currentTimeMillis())
+                .forEach(warning -> findings.add(Finding.warn(warning)));
     }
 
     private void cluster(List<Finding> findings) {

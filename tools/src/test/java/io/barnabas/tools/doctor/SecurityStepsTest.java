@@ -12,6 +12,8 @@ import io.barnabas.common.message.SaslHandshakeResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.security.tls.TestCertificates;
+import io.barnabas.common.security.tls.TestCertificates.Format;
 import io.barnabas.tools.ScriptedBroker;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -25,6 +27,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +66,13 @@ class SecurityStepsTest {
 
     private static ServerSocket tls(String keyStore, boolean requiresCertificate)
             throws IOException, GeneralSecurityException, URISyntaxException {
+        return tls(file(keyStore), PASSWORD, requiresCertificate);
+    }
+
+    private static ServerSocket tls(File keyStore, char[] password, boolean requiresCertificate)
+            throws IOException, GeneralSecurityException {
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-        keys.init(KeyStore.getInstance(file(keyStore), PASSWORD), PASSWORD);
+        keys.init(KeyStore.getInstance(keyStore, password), password);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), null, null);
         SSLServerSocket server = (SSLServerSocket)
@@ -104,6 +113,22 @@ class SecurityStepsTest {
         broker = new ScriptedBroker(tls(keyStore, false), Map.of());
 
         assertContains(examine("security.protocol=SSL"), "3 tls        FAIL", problem, advice);
+    }
+
+    @Test
+    void shouldWarnOfACertificateThatExpiresSoon() throws Exception {
+        Instant end = Instant.now().plus(Duration.ofDays(2));
+        TestCertificates authority = new TestCertificates(folder).issue("own", end.minus(Duration.ofDays(90)), end);
+        File keyStore = authority.keyStore("own", Format.PKCS12).toFile();
+        broker = new ScriptedBroker(tls(keyStore, TestCertificates.PASSWORD.toCharArray(), false), Map.of());
+        String trusting = "security.protocol=SSL\nssl.truststore.type=PEM\nssl.truststore.location="
+                + authority.trustStore(Format.PEM).toString().replace('\\', '/');
+
+        assertContains(
+                examine(trusting),
+                "3 tls        warn",
+                "The certificate CN=localhost of " + broker.address() + " expires on "
+                        + end.toString().substring(0, 10));
     }
 
     @Test
