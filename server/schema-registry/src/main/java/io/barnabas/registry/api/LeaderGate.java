@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,18 +41,21 @@ final class LeaderGate {
 
     private final LongFunction<Optional<Leader>> election;
     private final Store store;
-    private final TlsContext tls;
+    private final Supplier<TlsContext> tls;
 
     @GuardedBy("this")
     private HttpClient client;
+    /** The TLS context with which {@link #client} was created. */
+    @GuardedBy("this")
+    private TlsContext clientTls;
 
     /**
      * Creates a gate that has no HTTP client yet.
      *
      * @param election returns the leader, or waits for one at most for a time in ms
-     * @param tls the TLS context for connections to a leader with https; null for the certificates that the JVM trusts
+     * @param tls returns the TLS context for connections to a leader with https, or null for the certificates that the JVM trusts
      */
-    LeaderGate(LongFunction<Optional<Leader>> election, Store store, TlsContext tls) {
+    LeaderGate(LongFunction<Optional<Leader>> election, Store store, Supplier<TlsContext> tls) {
         this.election = election;
         this.store = store;
         this.tls = tls;
@@ -141,13 +145,18 @@ final class LeaderGate {
         throw new IOException("no answer within " + RESPONSE_TIMEOUT_MS + " ms");
     }
 
-    /** Returns the HTTP client. It is created lazily, because it starts a thread that a single registry never needs. */
+    /**
+     * Returns the HTTP client. It is created lazily, because it starts a thread that a single registry never needs. A renewed certificate
+     * needs a new client. The thread of the previous one ends when that client is garbage collected.
+     */
     private synchronized HttpClient client() {
-        if (client == null) {
+        TlsContext current = tls.get();
+        if (client == null || current != clientTls) {
+            clientTls = current;
             HttpClient.Builder builder =
                     HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-            if (tls != null) {
-                builder.sslContext(tls.sslContext()).sslParameters(tls.sslParameters());
+            if (current != null) {
+                builder.sslContext(current.sslContext()).sslParameters(current.sslParameters());
             }
             client = builder.build();
         }

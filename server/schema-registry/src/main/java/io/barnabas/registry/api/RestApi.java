@@ -1,6 +1,5 @@
 package io.barnabas.registry.api;
 
-import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.http.HostNames;
 import io.barnabas.http.HttpLimits;
 import io.barnabas.http.HttpServer;
@@ -30,12 +29,14 @@ public final class RestApi implements AutoCloseable {
     private final List<HttpServer> servers = new ArrayList<>();
     private final RegistrySite site;
     private final Router router = new Router();
-    private final TlsContext tls;
+    /** The certificates of the listeners; null if none has https. */
+    private final RegistryTls tls;
+
     private final RegistryConfig config;
 
     public RestApi(RegistryConfig config) {
         this.config = config;
-        this.tls = config.listeners().stream().anyMatch(Listener::isSecure) ? TlsContext.forServer(config.tls()) : null;
+        this.tls = config.listeners().stream().anyMatch(Listener::isSecure) ? new RegistryTls(config) : null;
         this.site = new RegistrySite(
                 router,
                 new Cors(config.allowedOrigin(), config.allowedMethods(), ownNames()),
@@ -50,10 +51,13 @@ public final class RestApi implements AutoCloseable {
 
     /** Adds the routes. The ports are open before, because the election needs their numbers. */
     public void serve(Store store, Election election, String clusterId) {
-        LeaderGate leader = new LeaderGate(election::awaitLeader, store, tls);
+        LeaderGate leader = new LeaderGate(election::awaitLeader, store, () -> tls == null ? null : tls.context());
         addRoutes(router, store, leader, config);
         new MetadataRoutes(clusterId, config.groupId()).addTo(router);
         router.complete();
+        if (tls != null) {
+            tls.start();
+        }
     }
 
     static void addRoutes(Router router, Store store, LeaderGate leader, RegistryConfig config) {
@@ -78,7 +82,7 @@ public final class RestApi implements AutoCloseable {
     public Listener bind(Listener listener) throws IOException {
         HttpServer server = new HttpServer(
                 site,
-                listener.isSecure() ? tls::newServerEngine : null,
+                listener.isSecure() ? () -> tls.context().newServerEngine() : null,
                 new HttpLimits(MAX_CONNECTIONS, MAX_CONTENT_BYTES, MAX_UPLOAD_BYTES, MAX_LONG_RESPONSES));
         servers.add(server);
         return new Listener(listener.isSecure(), listener.host(), server.bind(listener.host(), listener.port()));
@@ -88,5 +92,8 @@ public final class RestApi implements AutoCloseable {
     public void close() {
         servers.forEach(HttpServer::close);
         site.close();
+        if (tls != null) {
+            tls.close();
+        }
     }
 }

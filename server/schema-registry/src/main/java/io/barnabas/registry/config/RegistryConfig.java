@@ -33,12 +33,16 @@ public final class RegistryConfig {
      * Matches the settings of Confluent's registry that add authentication, authorization, TLS, encryption, checks, limits or protections
      * for browsers.
      */
-    private static final Pattern PROTECTION = Pattern.compile("^(?!config\\.providers|authentication\\.skip\\.paths"
+    private static final Pattern PROTECTION = Pattern.compile("^(?!authentication\\.skip\\.paths"
+            + "|ssl\\.keystore\\.watch\\.location$"
             + "|inter\\.instance\\.listener\\.name$|(schema|subject)\\.search\\.\\w+\\.limit$).*"
             + "(auth|ssl|secur|initializor|extension|public\\.key|listener\\.|\\.limit|dos\\.filter"
             + "|csrf|sni\\.|hsts|nosniff|http\\.headers|reject\\.|\\.validate\\.|encoder\\.secret)");
 
     private final Map<String, String> settings;
+    /** The {@code ssl.*} settings with variables, as they were written. */
+    private final Map<String, String> tlsVariables;
+
     private final Map<String, Object> values;
     private final Set<String> clientKeys;
     private final Set<String> unknown = new TreeSet<>();
@@ -50,13 +54,17 @@ public final class RegistryConfig {
      */
     public RegistryConfig(Map<String, String> settings) {
         this.settings = ConfigProviders.resolve(settings);
+        tlsVariables = new HashMap<>(settings);
+        tlsVariables.entrySet().removeAll(this.settings.entrySet());
+        tlsVariables.keySet().removeIf(name -> !name.startsWith("ssl."));
         ConfigDef keys = RegistryKeys.all();
         values = keys.parse(this.settings);
         clientKeys = ConfigDef.of(ClientConfigs.keys("", 0, 0, 0)).names();
         for (String name : settings.keySet()) {
             boolean isOfClient = name.startsWith(RegistryKeys.STORE)
                     && clientKeys.contains(name.substring(RegistryKeys.STORE.length()));
-            if ((!keys.names().contains(name) && !isOfClient) || name.equals(ENGINE)) {
+            boolean isOfProvider = name.startsWith("config.providers");
+            if ((!keys.names().contains(name) && !isOfClient && !isOfProvider) || name.equals(ENGINE)) {
                 throwIfProtection(name, settings.get(name));
                 unknown.add(name);
             }
@@ -257,9 +265,9 @@ public final class RegistryConfig {
     }
 
     /**
-     * The certificates of this registry and of those that it trusts.
+     * The certificates of this registry and of those that it trusts. It reads the files of variables again, because a secret may have been renewed.
      *
-     * @throws ConfigException if the setting for client certificates is invalid
+     * @throws ConfigException if the setting for client certificates is invalid, or a variable cannot be read
      */
     public TlsConfig tls() {
         String text = string(RegistryKeys.CLIENT_CERTIFICATE);
@@ -271,9 +279,16 @@ public final class RegistryConfig {
             throw ConfigException.invalidValue(
                     RegistryKeys.CLIENT_CERTIFICATE, text, "It must be NONE, REQUESTED or REQUIRED");
         }
-        Map<String, Object> tlsValues = new HashMap<>(values);
+        Map<String, String> current = new HashMap<>(settings);
+        current.putAll(ConfigProviders.resolveAgain(tlsVariables, settings));
+        Map<String, Object> tlsValues = new HashMap<>(RegistryKeys.all().parse(current));
         tlsValues.remove(RegistryKeys.OLD_CLIENT_CERTIFICATE);
         return TlsConfig.of(tlsValues).withClientAuth(clientAuth);
+    }
+
+    /** Whether renewed certificates are used without a restart. */
+    public boolean reloadsCertificates() {
+        return flag(RegistryKeys.RELOAD);
     }
 
     /**

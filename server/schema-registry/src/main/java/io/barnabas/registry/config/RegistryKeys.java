@@ -43,6 +43,7 @@ final class RegistryKeys {
     static final String ROLES = "authentication.roles";
     static final String CLIENT_CERTIFICATE = "ssl.client.authentication";
     static final String OLD_CLIENT_CERTIFICATE = "ssl.client.auth";
+    static final String RELOAD = "ssl.keystore.reload";
     static final String ALLOWED_ORIGIN = "access.control.allow.origin";
     static final String ALLOWED_METHODS = "access.control.allow.methods";
     static final String RESPONSE_HEADERS = "response.http.headers.config";
@@ -79,6 +80,7 @@ final class RegistryKeys {
                 list(ROLES, List.of("*"), LOW, "Users need one of these roles; * for any."),
                 string(CLIENT_CERTIFICATE, null, MEDIUM, "NONE, REQUESTED or REQUIRED."),
                 bool(OLD_CLIENT_CERTIFICATE, false, LOW, "Old form of " + CLIENT_CERTIFICATE + "."),
+                bool(RELOAD, true, LOW, "Whether renewed key stores and trust stores are used without a restart."),
                 string(ALLOWED_ORIGIN, "", LOW, "Web sites whose pages may use the registry; * for all."),
                 string(ALLOWED_METHODS, "", LOW, "The methods that these pages may use."),
                 string(RESPONSE_HEADERS, "", LOW, "Headers of all responses, such as set X-Frame-Options: DENY."),

@@ -52,7 +52,7 @@ abstract class Dialogues {
         RegistryConfig config = new RegistryConfig(settings);
         Router router = new Router();
         Leader self = new Leader(new Identity("http", "a", 1, true), true);
-        RestApi.addRoutes(router, store, new LeaderGate(timeoutMs -> Optional.of(self), store, null), config);
+        RestApi.addRoutes(router, store, new LeaderGate(timeoutMs -> Optional.of(self), store, () -> null), config);
         new MetadataRoutes("cluster", "group").addTo(router);
         router.complete();
         return new RegistrySite(router, new Cors("", "", new HostNames(List.of())), config.responseHeaders(), null);

@@ -28,7 +28,7 @@ class LeaderGateTest {
             // Given a leader that never answers, and is replaced after the request went to it
             AtomicReference<Leader> leader = new AtomicReference<>(leaderAt(frozen.getLocalPort()));
             LeaderGate gate = new LeaderGate(
-                    timeoutMs -> Optional.of(leader.getAndSet(leaderAt(1))), MemoryTopic.newStore(), null);
+                    timeoutMs -> Optional.of(leader.getAndSet(leaderAt(1))), MemoryTopic.newStore(), () -> null);
             Call call =
                     new Call(new Request("DELETE", "/config", Map.of(), name -> null, local, null), null, List.of());
 
@@ -54,7 +54,7 @@ class LeaderGateTest {
         });
         leader.start();
         LeaderGate gate = new LeaderGate(
-                timeoutMs -> Optional.of(leaderAt(leader.getAddress().getPort())), MemoryTopic.newStore(), null);
+                timeoutMs -> Optional.of(leaderAt(leader.getAddress().getPort())), MemoryTopic.newStore(), () -> null);
         Call call = new Call(new Request("DELETE", "/config", Map.of(), name -> null, local, null), null, List.of());
 
         try {
