@@ -3,8 +3,8 @@ package io.barnabas.console;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.common.security.scram.ScramMechanism;
 import io.barnabas.console.access.Access;
+import io.barnabas.console.access.HttpLogins;
 import io.barnabas.console.access.ListenerChoice;
-import io.barnabas.console.access.PasswordLogins;
 import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.action.ActionPages;
 import io.barnabas.console.action.ActionsPage;
@@ -84,8 +84,8 @@ public final class ConsoleListener implements HttpListener {
         ListenerSecurity security = listener.security();
         SecurityProtocol protocol = security.protocol();
         Auditor auditor = broker.broker().handlers().auditor();
-        PasswordLogins logins = protocol.usesSasl()
-                ? closeLater(new PasswordLogins(
+        HttpLogins logins = protocol.usesSasl()
+                ? closeLater(new HttpLogins(
                         security, new PeerLogger(broker.brokerId(), broker.time()), auditor, broker.time()))
                 : null;
         Access access = new Access(listener, authorizer(broker), logins, auditor);
@@ -112,13 +112,15 @@ public final class ConsoleListener implements HttpListener {
         LOG.info("Metrics for Prometheus are at {}/metrics, health checks at /health, /ready and /caught-up", address);
         if (logins != null && !logins.arePossible()) {
             LOG.warn(
-                    "Nobody can read /metrics, because listener {} has neither PLAIN nor SCRAM. Name another Kafka"
-                            + " listener in {}: LISTENER://host:port",
+                    "Nobody can open the console or /metrics, because listener {} has only Kerberos. Name a Kafka"
+                            + " listener with PLAIN, SCRAM or OAUTHBEARER in {}, as docs/security/single-sign-on.md shows",
                     listener.name(),
                     BarnabasConfigs.HTTP_LISTENER);
         }
         if (protocol.usesSasl() && !protocol.usesTls() && !ListenerChoice.isLocal(config.host())) {
-            LOG.warn("Passwords reach the HTTP listener unencrypted, because listener {} has no TLS", listener.name());
+            LOG.warn(
+                    "Passwords and tokens reach the HTTP listener unencrypted, because listener {} has no TLS",
+                    listener.name());
         }
     }
 

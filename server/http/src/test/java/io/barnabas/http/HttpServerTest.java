@@ -112,6 +112,24 @@ class HttpServerTest {
         body.closed.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
+    @Test
+    void shouldLeaveOutTheLastChunkIfTheBodyFails() throws Exception {
+        Socket client = connect();
+        send(client, "GET /late HTTP/1.1\r\nHost: a\r\n\r\n");
+        int[] left = {5};
+
+        lateReply.get(TIMEOUT_MS, TimeUnit.MILLISECONDS).accept(new Response(200, "text/plain", Map.of(), out -> {
+            if (left[0]-- == 0) {
+                throw new IOException("The token has expired");
+            }
+            out.write(PART.getBytes(ISO_8859_1));
+            return true;
+        }));
+
+        String response = new String(client.getInputStream().readAllBytes(), ISO_8859_1);
+        assertTrue(response.startsWith("HTTP/1.1 200 OK") && !response.endsWith("\r\n0\r\n\r\n"));
+    }
+
     private static final class WaitingBody implements Body {
         final CompletableFuture<Void> ready = new CompletableFuture<>();
         final CompletableFuture<Void> closed = new CompletableFuture<>();

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barnabas.common.Time;
 import io.barnabas.console.access.Access;
+import io.barnabas.console.access.HttpLogins;
 import io.barnabas.console.access.ListenerChoice;
-import io.barnabas.console.access.PasswordLogins;
 import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.http.HostNames;
 import io.barnabas.http.HttpLimits;
@@ -52,14 +52,14 @@ class HttpFuzzTest {
     /** Small, so that inputs reach them. */
     private static final HttpLimits LIMITS = new HttpLimits(2, 200, 150, 1);
 
-    private static PasswordLogins logins;
+    private static HttpLogins logins;
     private static HttpServer server;
     private static Method onAccepted;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         ListenerSecurity security = SaslListener.create(folder);
-        logins = new PasswordLogins(security, new PeerLogger(0, Time.SYSTEM), Auditor.NONE, Time.SYSTEM);
+        logins = new HttpLogins(security, new PeerLogger(0, Time.SYSTEM), Auditor.NONE, Time.SYSTEM);
         ListenerChoice listener = new ListenerChoice(
                 new HttpListenerConfig("localhost", 0, "SASL"),
                 KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181")).listeners(),
@@ -128,6 +128,7 @@ class HttpFuzzTest {
                         "GET /large HTTP/1.1\nHost: [::1]:80\nConnection: close\n\n",
                         "GET /large HTTP/1.0\nHost: 127.0.0.1\nConnection: keep-alive\n\n",
                         "GET /login HTTP/1.1\nAuthorization: Basic YWxpY2U6c2VjcmV0\n\n",
+                        "GET /login HTTP/1.1\nAuthorization: Bearer eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJhIn0.c2ln\n\n",
                         "POST /change HTTP/1.1\nHost: broker\nOrigin: http://broker\nContent-Length: 5\n"
                                 + "Content-Type: application/x-www-form-urlencoded; charset=utf-8\n\na=%42",
                         "POST /change HTTP/1.1\nSec-Fetch-Site: same-origin\nExpect: 100-continue\n"

@@ -4,6 +4,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.security.tls.TlsConfig.ClientAuth;
+import io.barnabas.console.access.HttpLogins.Login;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.server.handler.Auditor;
@@ -22,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Identifies HTTP clients like the clients of one Kafka listener, and asks the broker's authorizer what they may do. Clients of
- * a listener with SASL log in with their name and password (HTTP Basic). Others are known by their certificate, or anonymous.
+ * a listener with SASL log in with a password or an OAuth token. Others are known by their certificate, or anonymous. A header
+ * that only names a user, such as {@code X-Forwarded-User}, is never trusted: any client that reaches the port could send it.
  */
 public final class Access {
     /** The answer if a third-party authorizer fails. */
@@ -34,11 +36,11 @@ public final class Access {
     private final ListenerChoice listener;
     private final ListenerSecurity security;
     private final PooledAuthorizer authorizer;
-    private final PasswordLogins logins;
+    private final HttpLogins logins;
     private final Auditor auditor;
 
     /** @param logins null if the listener has no SASL */
-    public Access(ListenerChoice listener, PooledAuthorizer authorizer, PasswordLogins logins, Auditor auditor) {
+    public Access(ListenerChoice listener, PooledAuthorizer authorizer, HttpLogins logins, Auditor auditor) {
         this.listener = listener;
         this.security = listener.security();
         this.authorizer = authorizer;
@@ -57,7 +59,7 @@ public final class Access {
 
     /** Audits a client whose handshake has failed, or whose certificate is missing or has no principal. */
     public void onTlsFailure(InetAddress client) {
-        auditor.onFailedLogin(client, PasswordLogins.LISTENER_NAME, "TLS", null);
+        auditor.onFailedLogin(client, HttpLogins.LISTENER_NAME, "TLS", null);
     }
 
     /**
@@ -76,23 +78,23 @@ public final class Access {
             onTlsFailure(request.clientAddress());
             refused.accept(Response.text(403, "A client certificate is required."));
         } else if (logins != null) {
-            logins.check(request, principal -> authorize(principal, request, allowed, refused), refused);
+            logins.check(request, login -> authorize(login, request, allowed, refused), refused);
         } else if (security.plugins().hasBuilder()) {
             security.plugins()
                     .identify(new Peer(request.clientAddress(), request.tls()))
-                    .thenAccept(identity -> authorize(identity.principal(), request, allowed, refused))
+                    .thenAccept(identity -> authorize(new Login(identity.principal()), request, allowed, refused))
                     .exceptionally(failure -> {
                         if (!(failure.getCause() instanceof PluginException)) {
                             LOG.error("The HTTP request of {} failed", request.clientAddress(), failure);
                         }
-                        refused.accept(PasswordLogins.undecided());
+                        refused.accept(HttpLogins.undecided());
                         return null;
                     });
         } else {
             try {
                 KafkaPrincipal principal =
                         request.tls() == null ? KafkaPrincipal.ANONYMOUS : security.principalOf(request.tls());
-                authorize(principal, request, allowed, refused);
+                authorize(new Login(principal), request, allowed, refused);
             } catch (IllegalArgumentException e) {
                 onTlsFailure(request.clientAddress());
                 refused.accept(Response.text(403, "The name in the client certificate has no principal."));
@@ -108,10 +110,9 @@ public final class Access {
         }
     }
 
-    private void authorize(
-            KafkaPrincipal principal, Request request, Consumer<User> allowed, Consumer<Response> refused) {
+    private void authorize(Login login, Request request, Consumer<User> allowed, Consumer<Response> refused) {
         User user = new User(
-                principal, request.clientAddress(), new User.Origin(listener.name(), security.protocol(), authorizer));
+                login, request.clientAddress(), new User.Origin(listener.name(), security.protocol(), authorizer));
         authorizer
                 .submit(asked -> asked.authorize(
                         user, AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, Audit.ONCE))

@@ -19,9 +19,6 @@ import java.util.Set;
  * after a wrong one. Thread-safe.
  */
 final class LoginQueue<T> {
-    /** Half of the listener's connections, because it does not close those that wait. */
-    static final int MAX_WAITING = 50;
-
     private static final int MAX_KNOWN = 1_000;
 
     /** A connection, with the name of the user that it claims. A queue for many clients has no port, or no name either. */
@@ -31,6 +28,7 @@ final class LoginQueue<T> {
         }
     }
 
+    private final int maxWaiting;
     /** The clients with a queue of their own. The one with the oldest login is in front. */
     @GuardedBy("this")
     private final Set<Client> known = new LinkedHashSet<>();
@@ -41,11 +39,15 @@ final class LoginQueue<T> {
     @GuardedBy("this")
     private int size;
 
+    LoginQueue(int maxWaiting) {
+        this.maxWaiting = maxWaiting;
+    }
+
     /** Adds a login. If too many wait, it removes and returns the last one of the longest queue. Otherwise it returns null. */
     @SuppressWarnings("GuardedBy") // the comparator runs inside this call
     synchronized T add(Client client, T login) {
         queues.computeIfAbsent(queueOf(client), key -> new ArrayDeque<>()).add(login);
-        if (++size <= MAX_WAITING) {
+        if (++size <= maxWaiting) {
             return null;
         }
         Client longest = Collections.max(

@@ -4,6 +4,7 @@ import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.console.access.HttpLogins.Login;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer.Audit;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -12,7 +13,7 @@ import java.util.Locale;
 
 /** An HTTP client that has logged in, with the permissions that it has as a Kafka client. */
 public final class User implements AuthorizableRequest {
-    private final KafkaPrincipal principal;
+    private final Login login;
     private final InetAddress clientAddress;
     private final Origin origin;
     private final ApiKeys apiKey;
@@ -21,11 +22,15 @@ public final class User implements AuthorizableRequest {
     public record Origin(String listenerName, SecurityProtocol protocol, PooledAuthorizer authorizer) {}
 
     public User(KafkaPrincipal principal, InetAddress clientAddress, Origin origin) {
-        this(principal, clientAddress, origin, ApiKeys.DESCRIBE_CLUSTER);
+        this(new Login(principal), clientAddress, origin);
     }
 
-    private User(KafkaPrincipal principal, InetAddress clientAddress, Origin origin, ApiKeys apiKey) {
-        this.principal = principal;
+    User(Login login, InetAddress clientAddress, Origin origin) {
+        this(login, clientAddress, origin, ApiKeys.DESCRIBE_CLUSTER);
+    }
+
+    private User(Login login, InetAddress clientAddress, Origin origin, ApiKeys apiKey) {
+        this.login = login;
         this.clientAddress = clientAddress;
         this.origin = origin;
         this.apiKey = apiKey;
@@ -33,7 +38,12 @@ public final class User implements AuthorizableRequest {
 
     /** Returns a copy of this user whose denials are logged under this API. */
     public User calling(ApiKeys api) {
-        return new User(principal, clientAddress, origin, api);
+        return new User(login, clientAddress, origin, api);
+    }
+
+    /** Whether the token of the request has expired since it was checked. A response that goes on reading messages must end then. */
+    public boolean isExpired() {
+        return login.expired().getAsBoolean();
     }
 
     /** Whether a page may show the resource. A denial is not logged. */
@@ -59,6 +69,7 @@ public final class User implements AuthorizableRequest {
     /** Tells the user that a permission is missing, with the command that gives it. */
     public String refusal(AclOperation operation, ResourceType type, String name) {
         String option = "--" + type.title().toLowerCase(Locale.ROOT);
+        KafkaPrincipal principal = login.principal();
         return principal + " has no permission for this. Allow it with: bin/kafka-acls.sh --bootstrap-server HOST:PORT"
                 + " --add --allow-principal " + quoted(principal.toString()) + " --operation " + operation.title() + " "
                 + (type == ResourceType.CLUSTER ? option : option + " " + quoted(name));
@@ -76,7 +87,7 @@ public final class User implements AuthorizableRequest {
 
     @Override
     public KafkaPrincipal principal() {
-        return principal;
+        return login.principal();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.barnabas.common.Failures;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.console.access.User;
 import io.barnabas.console.page.Format;
 import io.barnabas.http.Body;
 import io.barnabas.server.link.PartitionOffsets;
@@ -35,6 +36,7 @@ final class Download implements Body {
     private static final int PART_BYTES = 1 << 20;
 
     private final MessageSearch search;
+    private final User user;
     private final String topic;
     private final Budget budget;
     private final BatchSearch batches;
@@ -51,8 +53,9 @@ final class Download implements Body {
     private CompletableFuture<Boolean> made = CompletableFuture.completedFuture(true);
 
     /** @param onEnd called once, when the download uses no thread any more */
-    Download(MessageSearch search, String topic, Filter filter, DownloadFormat format, Runnable onEnd) {
+    Download(MessageSearch search, User user, String topic, Filter filter, DownloadFormat format, Runnable onEnd) {
         this.search = search;
+        this.user = user;
         this.topic = topic;
         this.budget = search.newBudget(MAX_BYTES, MAX_MS);
         this.batches = new BatchSearch(filter, Message.MAX_WHOLE_FIELD_BYTES, budget);
@@ -91,6 +94,11 @@ final class Download implements Body {
 
     @Override
     public boolean writePart(OutputStream out) throws IOException {
+        if (user.isExpired()) {
+            LOG.info("Ending the download of topic {}, because the token of {} has expired", topic, user.principal());
+            // The server closes the connection before the last chunk, so the client reports a failed download.
+            throw new IOException("The token has expired");
+        }
         boolean hasMore = made.join();
         part.writeTo(out);
         part.reset();

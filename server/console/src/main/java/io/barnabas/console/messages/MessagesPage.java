@@ -363,7 +363,7 @@ public final class MessagesPage implements Page {
                         "attachment; filename=\"" + form.topic() + format.fileEnding() + "\"",
                         "X-Accel-Buffering",
                         "no"),
-                new Download(search, form.topic(), filter, format, downloads::release).start(from, offsets));
+                new Download(search, user, form.topic(), filter, format, downloads::release).start(from, offsets));
     }
 
     private static String title(SearchForm form) {

@@ -43,7 +43,7 @@ class AccessTest {
     private static final ScramCredential CREDENTIAL =
             ScramCredential.ofPassword(ScramMechanism.SCRAM_SHA_512, "scram:secret", new byte[] {1, 2}, 4096);
 
-    private final List<PasswordLogins> toClose = new ArrayList<>();
+    private final List<HttpLogins> toClose = new ArrayList<>();
     private final KafkaConfig config = KafkaConfig.of(Map.of(
             "zookeeper.connect", "zk:2181",
             "listeners", "PLAINTEXT://:9092,SASL_PLAINTEXT://:9093",
@@ -84,7 +84,7 @@ class AccessTest {
 
     @AfterEach
     void close() {
-        toClose.forEach(PasswordLogins::close);
+        toClose.forEach(HttpLogins::close);
     }
 
     @ParameterizedTest
@@ -143,22 +143,22 @@ class AccessTest {
     @Test
     void shouldNotLetOneAddressKeepOthersWaiting() throws Exception {
         // Given
-        PasswordLogins logins = logins(security.listener("SASL_PLAINTEXT"));
+        HttpLogins logins = logins(security.listener("SASL_PLAINTEXT"));
         CountDownLatch end = new CountDownLatch(1);
         Request first = request("10.0.0.1", "Basic YWxpY2U6cmlnaHQ=");
         CompletableFuture<Void> begun = new CompletableFuture<>();
-        logins.check(first, principal -> block(begun, end), response -> {});
+        logins.check(first, login -> block(begun, end), response -> {});
         begun.get(20, TimeUnit.SECONDS);
 
         // When
         List<Integer> refusals = new ArrayList<>();
-        for (int i = 0; i < 2 * LoginQueue.MAX_WAITING; i++) {
-            logins.check(first, principal -> {}, response -> refusals.add(response.status()));
+        for (int i = 0; i < 2 * HttpLogins.MAX_WAITING_PASSWORDS; i++) {
+            logins.check(first, login -> {}, response -> refusals.add(response.status()));
         }
         CompletableFuture<Integer> other = new CompletableFuture<>();
         logins.check(
                 request("10.0.0.2", "Basic YWxpY2U6cmlnaHQ="),
-                principal -> other.complete(ALLOWED),
+                login -> other.complete(ALLOWED),
                 response -> other.complete(response.status()));
         end.countDown();
 
@@ -172,21 +172,21 @@ class AccessTest {
     @CsvSource({"x:wrong, 2", "alice:wrong, 1"})
     void shouldServeAKnownClientBeforeWrongPasswordsFromItsAddress(String guess, int port) throws Exception {
         // Given
-        PasswordLogins logins = logins(security.listener("SASL_PLAINTEXT"));
+        HttpLogins logins = logins(security.listener("SASL_PLAINTEXT"));
         CountDownLatch end = new CountDownLatch(1);
         CompletableFuture<Void> begun = new CompletableFuture<>();
-        logins.check(behindProxy(1, "alice:right"), principal -> block(begun, end), response -> {});
+        logins.check(behindProxy(1, "alice:right"), login -> block(begun, end), response -> {});
         begun.get(20, TimeUnit.SECONDS);
         List<Integer> refusals = new CopyOnWriteArrayList<>();
         for (int i = 0; i < 200; i++) {
-            logins.check(behindProxy(100 + i, guess), principal -> {}, response -> refusals.add(response.status()));
+            logins.check(behindProxy(100 + i, guess), login -> {}, response -> refusals.add(response.status()));
         }
 
         // When
         CompletableFuture<Integer> guessesBefore = new CompletableFuture<>();
         logins.check(
                 behindProxy(port, "alice:right"),
-                principal -> guessesBefore.complete(Collections.frequency(refusals, 401)),
+                login -> guessesBefore.complete(Collections.frequency(refusals, 401)),
                 response -> guessesBefore.complete(-1));
         boolean hasSkippedTheQueue = guessesBefore.isDone();
         end.countDown();
@@ -211,8 +211,8 @@ class AccessTest {
         }
     }
 
-    private PasswordLogins logins(ListenerSecurity listener) {
-        PasswordLogins logins = new PasswordLogins(listener, new PeerLogger(1, Time.SYSTEM), auditor, Time.SYSTEM);
+    private HttpLogins logins(ListenerSecurity listener) {
+        HttpLogins logins = new HttpLogins(listener, new PeerLogger(1, Time.SYSTEM), auditor, Time.SYSTEM);
         toClose.add(logins);
         return logins;
     }

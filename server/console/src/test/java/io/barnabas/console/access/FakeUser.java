@@ -8,6 +8,7 @@ import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.net.InetAddress;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Makes users with some permissions. */
 public final class FakeUser {
@@ -15,6 +16,11 @@ public final class FakeUser {
 
     /** A user that may do everything except, for example, {@code READ GROUP billing}. The set can change later. */
     public static User without(String name, Set<String> denied) {
+        return expiring(name, denied, () -> false);
+    }
+
+    /** A user like that of {@link #without}, whose token can expire. */
+    public static User expiring(String name, Set<String> denied, BooleanSupplier expired) {
         Authorizer authorizer = new Authorizer() {
             @Override
             public boolean authorize(
@@ -33,7 +39,7 @@ public final class FakeUser {
             }
         };
         return new User(
-                new KafkaPrincipal("User", name),
+                new HttpLogins.Login(new KafkaPrincipal("User", name), expired),
                 InetAddress.getLoopbackAddress(),
                 new User.Origin("PLAINTEXT", SecurityProtocol.PLAINTEXT, new PooledAuthorizer(authorizer, null)));
     }

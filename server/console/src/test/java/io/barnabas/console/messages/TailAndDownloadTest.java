@@ -3,6 +3,7 @@ package io.barnabas.console.messages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Json;
@@ -18,7 +19,10 @@ import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.page.Html;
 import io.barnabas.console.page.Templates;
+import io.barnabas.http.Body;
 import io.barnabas.http.Response;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -157,6 +162,29 @@ class TailAndDownloadTest {
                         "{\"problem\":\"Partition 1: Its leader does not answer.\",\"nextOffsets\":{}}",
                         "{\"problem\":\"The download was cut, because it may take only 512 MB and 45 s.\",\"nextOffsets\":{\"0\":0}}"),
                 lines(download).stream().map(Json::text).toList());
+    }
+
+    @Test
+    void shouldFailADownloadWhenItsTokenExpires() throws IOException {
+        // Given
+        append(0, 0, 3_000, "x".repeat(1_000));
+        AtomicBoolean expired = new AtomicBoolean();
+        Body download = page.show(
+                        Html.request("topic", "orders", "download", "true"),
+                        FakeUser.expiring("alice", denied, expired::get))
+                .body();
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        while (file.size() == 0) {
+            assertTrue(download.writePart(file));
+        }
+        file.reset();
+
+        // When
+        expired.set(true);
+
+        // Then
+        assertThrows(IOException.class, () -> download.writePart(file));
+        assertEquals(0, file.size());
     }
 
     @Test

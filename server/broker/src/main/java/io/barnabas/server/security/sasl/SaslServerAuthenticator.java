@@ -141,6 +141,13 @@ public final class SaslServerAuthenticator {
         return (expires && time.nanoseconds() - expiresNs > 0) || (revoked != null && revoked.getAsBoolean());
     }
 
+    /** When the credential of a complete login expires, in ms since 1970; {@link Long#MAX_VALUE} if it never does. */
+    public long credentialExpiresMs() {
+        return server.getNegotiatedProperty(AbstractSaslServer.CREDENTIAL_EXPIRES_MS) instanceof Long ms
+                ? ms
+                : Long.MAX_VALUE;
+    }
+
     /**
      * Whether a client that is logged in may re-authenticate. It may if its login expires, but not every second.
      */
