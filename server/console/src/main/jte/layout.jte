@@ -48,6 +48,9 @@
     </details>
   @endif
   <small>Barnabas ${AppInfo.barnabasVersion()}, <span>broker ${frame.brokerId()}@if(!frame.user().principal().equals(KafkaPrincipal.ANONYMOUS)), user ${frame.user().principal().name()}@endif</span></small>
+  @if(!frame.signOutPath().isEmpty())
+    <ul><li><a href="${frame.signOutPath()}">@template.icon(name = "sign-out")Sign out</a></li></ul>
+  @endif
 </nav>
 <header>
   <button id="menu" class="plain" popovertarget="sidebar" aria-label="Menu">@template.icon(name = "menu")</button>

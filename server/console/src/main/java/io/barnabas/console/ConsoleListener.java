@@ -168,7 +168,11 @@ public final class ConsoleListener implements HttpListener {
     private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {
         Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
         String name = broker.config().get(BarnabasConfigs.CLUSTER_NAME);
-        Templates templates = new Templates(name.isEmpty() ? broker.clusterId() : name, prefix, turnedOff(broker));
+        Templates templates = new Templates(
+                name.isEmpty() ? broker.clusterId() : name,
+                prefix,
+                turnedOff(broker),
+                HttpListenerConfig.signOutPath(broker.config()));
         ClusterGroups groups =
                 new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor, broker.time());
         boolean actions = broker.config().get(BarnabasConfigs.HTTP_ACTIONS);

@@ -141,6 +141,7 @@ final class BrokerRules {
             HttpListenerConfig.of(config);
             HttpListenerConfig.hostNames(config);
             HttpListenerConfig.pathPrefix(config);
+            HttpListenerConfig.signOutPath(config);
         }
         GroupRules.throwIfInvalid(config);
     }

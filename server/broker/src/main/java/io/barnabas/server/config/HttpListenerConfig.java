@@ -76,6 +76,22 @@ public record HttpListenerConfig(String host, int port, String securedLike) {
         return text.replaceFirst("/$", "");
     }
 
+    /**
+     * Reads {@code barnabas.http.sign.out.path}. The result is empty, or a path on the console's host, which may have a query.
+     *
+     * @throws ConfigException if it is not such a path
+     */
+    public static String signOutPath(KafkaConfig config) {
+        String text = config.get(BarnabasConfigs.HTTP_SIGN_OUT_PATH);
+        if (!text.matches("(/\\w\\S*)?")) {
+            throw ConfigException.invalidValue(
+                    BarnabasConfigs.HTTP_SIGN_OUT_PATH.name(),
+                    text,
+                    "it is a path without a host, for example /oauth2/sign_out");
+        }
+        return text;
+    }
+
     private static ConfigException invalid(String text, String reason) {
         return ConfigException.invalidValue(BarnabasConfigs.HTTP_LISTENER.name(), text, reason);
     }

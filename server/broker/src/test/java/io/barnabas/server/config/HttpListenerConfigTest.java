@@ -56,6 +56,8 @@ class HttpListenerConfigTest {
         "barnabas.http.path.prefix, //evil.example.com",
         "barnabas.http.path.prefix, /a/../b",
         "barnabas.http.path.prefix, /a\"b",
+        "barnabas.http.sign.out.path, //evil.example.com",
+        "barnabas.http.sign.out.path, https://kafka.example.com/oauth2/sign_out",
         "barnabas.http.host.names, *",
         "barnabas.http.host.names, 'a,b:443'",
         "barnabas.http.host.names, https://kafka.example.com",

@@ -180,7 +180,8 @@ public final class BrokersPage implements Page {
         // A broker that has not responded would delay the page again.
         Map<Integer, DescribeProblemsResponseData> reported = problems.read(allDisks.keySet());
         // The addresses of the other consoles at a proxy are not known.
-        boolean behindProxy = !HttpListenerConfig.pathPrefix(broker.config()).isEmpty();
+        boolean behindProxy = !HttpListenerConfig.pathPrefix(broker.config()).isEmpty()
+                || !HttpListenerConfig.signOutPath(broker.config()).isEmpty();
         Map<Integer, String> addresses = behindProxy ? Map.of() : consoles.find(metadata);
         List<BrokerRow> rows = new ArrayList<>();
         PartitionSurvey.of(metadata).loads().forEach((id, load) -> {

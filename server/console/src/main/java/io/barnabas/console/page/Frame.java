@@ -15,14 +15,16 @@ import java.util.Set;
  * @param brokerId the broker that has made it
  * @param cluster its name or id, which {@link Templates} adds
  * @param off the features that are turned off on this broker, which {@link Templates} adds
+ * @param signOutPath the target of the link "Sign out", which {@link Templates} adds; empty if there is no such link
  */
-public record Frame(String title, Section section, User user, int brokerId, String cluster, Set<Section> off) {
+public record Frame(
+        String title, Section section, User user, int brokerId, String cluster, Set<Section> off, String signOutPath) {
     public Frame(String title, Section section, User user, int brokerId) {
-        this(title, section, user, brokerId, "", Set.of());
+        this(title, section, user, brokerId, "", Set.of(), "");
     }
 
-    Frame in(String name, Set<Section> turnedOff) {
-        return new Frame(title, section, user, brokerId, name, turnedOff);
+    Frame in(String name, Set<Section> turnedOff, String signOut) {
+        return new Frame(title, section, user, brokerId, name, turnedOff, signOut);
     }
 
     /** Whether this broker allows changes. */

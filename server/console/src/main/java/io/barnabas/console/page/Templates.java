@@ -26,17 +26,20 @@ public final class Templates {
     private final String cluster;
     private final PathPrefix prefix;
     private final Set<Section> off;
+    private final String signOutPath;
 
     /** For a cluster without a name, and a console at the root with all features. */
     public Templates() {
-        this("", PathPrefix.NONE, Set.of());
+        this("", PathPrefix.NONE, Set.of(), "");
     }
 
     /**
      * @param cluster its name or id, which every page shows
      * @param off the features that are turned off, in the order of the sidebar
+     * @param signOutPath the path at which a proxy ends the user's session; empty if there is none
      */
-    public Templates(String cluster, PathPrefix prefix, Set<Section> off) {
+    public Templates(String cluster, PathPrefix prefix, Set<Section> off, String signOutPath) {
+        this.signOutPath = signOutPath;
         this.off = off;
         this.cluster = cluster;
         this.prefix = prefix;
@@ -50,7 +53,7 @@ public final class Templates {
      */
     public Response render(String template, Frame frame, Object page) {
         StringOutput html = new StringOutput();
-        engine.render(template + ".jte", Map.of("frame", frame.in(cluster, off), "page", page), html);
+        engine.render(template + ".jte", Map.of("frame", frame.in(cluster, off, signOutPath), "page", page), html);
         byte[] bytes = prefix.addTo(html.toString()).getBytes(StandardCharsets.UTF_8);
         ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
         return new Response(200, "text/html; charset=utf-8", HEADERS, out -> {

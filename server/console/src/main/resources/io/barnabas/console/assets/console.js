@@ -381,11 +381,11 @@ function keepView(event) {
   document.addEventListener("htmx:afterSwap", restore, { once: true });
 }
 
-/** A refresh also fails if the topic or group was deleted, or the permission was revoked. */
+/** A refresh also fails if the topic or group was deleted, the permission was revoked, or the login has ended. */
 function showIfStale({ detail: { successful, xhr } }) {
   const notice = document.getElementById("stale");
   notice.textContent = [401, 403, 404].includes(xhr.status)
-    ? "This page is no longer available. Reload it to see why."
+    ? "This page is no longer available, or your login has ended. Reload it to see why."
     : "This broker does not answer. The page shows what was known before.";
   notice.hidden = successful;
 }

@@ -143,7 +143,7 @@ class GroupPagesTest {
     @Test
     void shouldNameTheClusterAndTheVersion() {
         GroupsPage named = new GroupsPage(
-                cluster.groups, cluster.offsets, 1, new Templates("shop & co", PathPrefix.NONE, Set.of()));
+                cluster.groups, cluster.offsets, 1, new Templates("shop & co", PathPrefix.NONE, Set.of(), ""));
         String html = Html.of(named.show(Html.request(), user));
         assertTrue(html.contains("<title>Consumer groups - shop &amp; co</title>"), html);
         assertTrue(html.contains("<a href=\"/\">shop &amp; co</a>"), html);

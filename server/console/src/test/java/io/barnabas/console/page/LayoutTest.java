@@ -1,6 +1,7 @@
 package io.barnabas.console.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.console.access.FakeUser;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LayoutTest {
     private final Templates templates =
-            new Templates("shop", PathPrefix.NONE, EnumSet.of(Section.SCHEMAS, Section.ACTIONS));
+            new Templates("shop", PathPrefix.NONE, EnumSet.of(Section.SCHEMAS, Section.ACTIONS), "");
 
     @Test
     void shouldListFeaturesThatAreOffApart() {
@@ -32,6 +33,15 @@ class LayoutTest {
         assertEquals("Not found There is no topic &lt;b&gt;. Back", Html.visible(page));
         assertTrue(page.headers().containsKey("Content-Security-Policy"));
         assertEquals("There is no topic <b>.", Html.of(error("*/*")).strip());
+    }
+
+    @Test
+    void shouldLinkToTheSignOutOfAProxyOnlyIfThereIsOne() {
+        Frame frame = new Frame("Title", Section.SEARCH, FakeUser.without("alice", Set.of()), 1);
+        Templates behindProxy = new Templates("shop", new PathPrefix("/kafka"), Set.of(), "/oauth2/sign_out");
+
+        assertTrue(Html.of(behindProxy.render("error", frame, "")).contains("href=\"/kafka/oauth2/sign_out\""));
+        assertFalse(Html.of(templates.render("error", frame, "")).contains("Sign out"));
     }
 
     private Response error(String accepted) {

@@ -324,7 +324,7 @@ class TopicPagesTest {
         assertFalse(topic(ADMIN, "_schemas").contains("/actions/"));
 
         // When
-        templates = new Templates("", PathPrefix.NONE, Set.of(Section.ACTIONS));
+        templates = new Templates("", PathPrefix.NONE, Set.of(Section.ACTIONS), "");
 
         // Then
         assertFalse((topic(ADMIN, "orders") + list(ADMIN)).contains("/actions/"));

@@ -47,7 +47,7 @@ class TopicTabsTest {
     private Set<Section> off = Set.of();
 
     private Response show(TopicTab tab, TopicPage.Reader reader, String sort) {
-        return new TopicPage(tab, reader, cluster.metadata::image, 1, new Templates("", PathPrefix.NONE, off))
+        return new TopicPage(tab, reader, cluster.metadata::image, 1, new Templates("", PathPrefix.NONE, off, ""))
                 .show(Html.request("name", "orders", "sort", sort), user);
     }
 

@@ -120,6 +120,12 @@ public final class BarnabasConfigs {
             "Further host names under which the console and /metrics answer, such as that of a proxy.");
     public static final ConfigKey<String> HTTP_PATH_PREFIX = string(
             "barnabas.http.path.prefix", "", LOW, "The path under which a proxy serves the console, such as /kafka.");
+    public static final ConfigKey<String> HTTP_SIGN_OUT_PATH = string(
+            "barnabas.http.sign.out.path",
+            "",
+            LOW,
+            "The path at which a proxy for single sign-on ends a session, such as /oauth2/sign_out. The console links"
+                    + " to it.");
     public static final ConfigKey<String> CONNECT_URL = string(
             "barnabas.connect.url",
             "",
@@ -213,6 +219,7 @@ public final class BarnabasConfigs {
             HTTP_LISTENER,
             HTTP_HOST_NAMES,
             HTTP_PATH_PREFIX,
+            HTTP_SIGN_OUT_PATH,
             CONNECT_URL,
             CLUSTER_NAME,
             HTTP_ACTIONS,
