@@ -66,7 +66,9 @@ final class BrokerSite implements Site {
      * in number, and are logged with the user's name. A plan measures all partitions.
      */
     private static boolean startsWork(Request request) {
-        return request.path().startsWith("/actions/") || request.isTrue("download") || request.isTrue("plan");
+        return request.path().startsWith("/actions/")
+                || !request.parameter("download").isEmpty()
+                || request.isTrue("plan");
     }
 
     /**
@@ -94,10 +96,10 @@ final class BrokerSite implements Site {
     /**
      * Whether this is a cross-origin request of a browser. This check protects against CSRF.
      *
-     * <p>A browser adds the user's password or certificate also to requests that foreign pages make. SameSite does not help,
-     * because there are no cookies. So a change needs a CSRF token, which only the page that shows the change has, and which
-     * foreign pages cannot read. This check is the second barrier: pages cannot forge these headers. Old browsers and other
-     * clients send neither of them, and depend on the token.
+     * <p>A browser adds the user's password, certificate or the cookie of a proxy also to requests that foreign pages make. SameSite
+     * applies only to cookies, and lets them through from other hosts of the same domain. So a change
+     * needs a CSRF token, which only the page that shows the change has, and which foreign pages cannot read. This check is the
+     * second barrier: pages cannot forge these headers. Old browsers and other clients send neither of them, and depend on the token.
      */
     private static boolean isCrossOrigin(Request request) {
         String site = request.header("Sec-Fetch-Site");

@@ -71,19 +71,17 @@ class BrokerSiteTest {
 
     @ParameterizedTest
     @CsvSource({
-        "/actions/topic, cross-site, 403",
-        "/messages, same-site, 403",
-        "/balance, cross-site, 403",
-        "/messages, none, 200",
-        "/actions/topic, same-origin, 200"
+        "/actions/topic, name, orders, cross-site, 403",
+        "/messages, download, true, same-site, 403",
+        "/messages, download, csv, same-site, 403",
+        "/messages, download, jsonl, cross-site, 403",
+        "/balance, plan, true, cross-site, 403",
+        "/messages, download, true, none, 200",
+        "/actions/topic, name, orders, same-origin, 200"
     })
-    void shouldNotLetForeignPagesStartPreviewsDownloadsOrPlans(String path, String from, int expected) {
-        Map<String, List<String>> query =
-                switch (path) {
-                    case "/messages" -> Map.of("download", List.of("true"));
-                    case "/balance" -> Map.of("plan", List.of("true"));
-                    default -> Map.of();
-                };
+    void shouldNotLetForeignPagesStartPreviewsDownloadsOrPlans(
+            String path, String parameter, String value, String from, int expected) {
+        Map<String, List<String>> query = Map.of(parameter, List.of(value));
         Map<String, String> headers = Map.of("Host", "broker1", "Sec-Fetch-Site", from);
         List<Integer> statuses = new ArrayList<>();
 
