@@ -12,6 +12,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.codec.http.TooLongHttpContentException;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -60,7 +61,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("Closing the HTTP connection of {}", context.channel().remoteAddress(), cause);
+        if (cause.getCause() instanceof NotSslRecordException) {
+            // Netty's message has the whole request in hex, including its password or token.
+            LOG.debug(
+                    "Closing the HTTP connection of {}, because it does not use TLS",
+                    context.channel().remoteAddress());
+        } else {
+            LOG.debug("Closing the HTTP connection of {}", context.channel().remoteAddress(), cause);
+        }
         context.close();
     }
 
