@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 final class Browser implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** The XPath of a page's content. The pages of a proxy or an identity provider have no element {@code main}. */
+    private static final String CONTENT = "(//main | //body[not(.//main)])";
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -53,6 +55,8 @@ final class Browser implements AutoCloseable {
                 "goog:chromeOptions",
                         Map.of("binary", program("chromium").orElseThrow().toString(), "args", arguments),
                 "goog:loggingPrefs", Map.of("browser", "SEVERE"),
+                // The CA of a test is not among the browser's.
+                "acceptInsecureCerts", true,
                 "timeouts", Map.of("script", LIMIT.toMillis()));
         driver = RunningProcess.start(
                 "chromedriver",
@@ -79,7 +83,7 @@ final class Browser implements AutoCloseable {
         return program("chromium").isPresent() && program("chromedriver").isPresent();
     }
 
-    private static Optional<Path> program(String name) {
+    static Optional<Path> program(String name) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .map(folder -> Path.of(folder, name).toAbsolutePath())
                 .filter(Files::isExecutable)
@@ -92,8 +96,16 @@ final class Browser implements AutoCloseable {
 
     /** Clicks the link or button with this text or ARIA label. It waits for it, because pages load and replace their parts. */
     void click(String label) {
-        String xpath =
-                "//main//*[self::a or self::button][normalize-space()='%1$s' or @aria-label='%1$s']".formatted(label);
+        click(CONTENT, label);
+    }
+
+    void clickInSidebar(String label) {
+        click("//*[@id='sidebar']", label);
+    }
+
+    private void click(String parent, String label) {
+        String xpath = parent
+                + "//*[self::a or self::button][normalize-space()='%1$s' or @aria-label='%1$s']".formatted(label);
         Await.until(
                 "a click on " + label,
                 LIMIT,
@@ -164,7 +176,7 @@ final class Browser implements AutoCloseable {
     }
 
     private String text() throws IOException, InterruptedException {
-        return send("GET", find("//main") + "/text", null).asText().replaceAll("\\s+", " ");
+        return send("GET", find(CONTENT) + "/text", null).asText().replaceAll("\\s+", " ");
     }
 
     String textOrFailure() {
