@@ -25,9 +25,10 @@ public final class TicketValidator implements AuthenticateCallbackHandler {
                 validator.error("invalid_ticket", null, null);
             }
         } else if (callbacks[0] instanceof OAuthBearerExtensionsValidatorCallback extensions) {
-            if ("none".equals(extensions.inputExtensions().map().get("team"))) {
+            String team = extensions.inputExtensions().map().get("team");
+            if ("none".equals(team)) {
                 extensions.error("team", "no such team");
-            } else {
+            } else if (team != null) {
                 extensions.valid("team");
             }
         }

@@ -132,7 +132,10 @@ abstract class LoginPluginChecks {
                 "listener.name.internal.oauthbearer.sasl.login.callback.handler.class=" + EXAMPLES
                         + "TicketLoginHandler",
                 "listener.name.internal.oauthbearer.sasl.jaas.config=" + jaas(OAUTH, "user=broker team=brokers"),
-                "listener.name.directory.sasl.enabled.mechanisms=PLAIN," + SCRAM,
+                "listener.name.directory.sasl.enabled.mechanisms=PLAIN,OAUTHBEARER," + SCRAM,
+                "listener.name.directory.oauthbearer" + handler + "TicketValidator",
+                "listener.name.directory.oauthbearer.sasl.jaas.config="
+                        + jaas(OAUTH, "unsecuredLoginStringClaim_sub=x"),
                 "listener.name.directory.plain" + handler + "DirectoryPlainHandler",
                 "listener.name.directory.plain.sasl.jaas.config="
                         + jaas("PLAIN", "suffix=\"-directory\" user_bob=file"),

@@ -152,13 +152,24 @@ class LoginPluginsIT extends LoginPluginChecks {
         assertEquals(200, httpStatus(2, ""), "ANONYMOUS@guests is a super user");
     }
 
+    @Test
+    void shouldCheckTheTokenOfAnHttpRequestWithTheListenersValidator() throws IOException {
+        long validUntilMs = System.currentTimeMillis() + 2 * LIMIT.toMillis();
+
+        assertEquals(403, httpStatusWith(1, "Bearer alice~" + validUntilMs), "she is logged in, but has no ACL");
+        assertEquals(401, httpStatusWith(1, "Bearer alice~1"));
+    }
+
     private int httpStatus(int broker, String login) throws IOException {
+        return httpStatusWith(broker, "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+    }
+
+    private int httpStatusWith(int broker, String authorization) throws IOException {
         URI page = URI.create("http://127.0.0.1:" + port(broker, "HTTP") + "/metrics");
         HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection();
         try {
             connection.setReadTimeout((int) LIMIT.toMillis());
-            connection.setRequestProperty(
-                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+            connection.setRequestProperty("Authorization", authorization);
             return connection.getResponseCode();
         } finally {
             connection.disconnect();
