@@ -4,11 +4,12 @@ import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.jaas.JaasEntry;
 import io.barnabas.common.security.tls.TlsConfig;
-import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.common.security.tls.TlsKeys;
+import io.barnabas.common.security.tls.TlsRenewal;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Rules for connections to an OAuth provider (KIP-768). Clients fetch tokens there, and brokers fetch keys. */
@@ -32,16 +33,25 @@ public final class IdentityProvider {
     }
 
     /**
-     * Sockets with the {@code ssl.*} options of a login entry. The {@code ssl.*} settings beside it are for brokers.
+     * Returns sockets with the {@link #tls TLS options} of a login entry. They follow renewed files.
      *
      * @return null without such options: the JDK's trusted certificates apply
      * @throws ConfigException if an option would have no effect, or its file cannot be used
      */
     public static SSLSocketFactory sockets(JaasEntry entry) {
+        return tls(entry).map(TlsRenewal::clientSockets).orElse(null);
+    }
+
+    /**
+     * Returns the {@code ssl.*} options of a login entry, if it has any. The {@code ssl.*} settings beside it are for brokers.
+     *
+     * @throws ConfigException if an option would have no effect
+     */
+    public static Optional<TlsConfig> tls(JaasEntry entry) {
         Map<String, String> options = new HashMap<>(entry.options());
         options.keySet().removeIf(option -> !option.startsWith("ssl."));
         if (options.isEmpty()) {
-            return null;
+            return Optional.empty();
         }
         ConfigDef keys = ConfigDef.of(TlsKeys.ofClients());
         for (String option : options.keySet()) {
@@ -50,6 +60,6 @@ public final class IdentityProvider {
                         + " provider. Remove it.");
             }
         }
-        return TlsContext.forClient(TlsConfig.of(keys.parse(options))).socketFactory();
+        return Optional.of(TlsConfig.of(keys.parse(options)));
     }
 }

@@ -21,7 +21,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -154,11 +153,6 @@ public final class TlsContext {
                 (SSLSocket) context.getSocketFactory().createSocket(connected, host, connected.getPort(), true);
         socket.setSSLParameters(ofClient(socket.getSSLParameters()));
         return socket;
-    }
-
-    /** Sockets with these certificates, versions and cipher suites, for the JDK's HTTP client. That checks the host name itself. */
-    public SSLSocketFactory socketFactory() {
-        return new RestrictedSockets(context::getSocketFactory, this::versionsAndSuites);
     }
 
     /** The certificates for the JDK's newer HTTP client, which also needs {@link #sslParameters}. */

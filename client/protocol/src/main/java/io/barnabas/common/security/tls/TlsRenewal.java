@@ -42,8 +42,8 @@ public final class TlsRenewal {
     }
 
     /**
-     * Returns sockets as {@link TlsContext#socketFactory} does, for an HTTP client that runs for months. Each new socket looks for renewed
-     * files first. Thread-safe.
+     * Returns sockets with the configured certificates, versions and cipher suites, for the JDK's HTTP client, which checks the host name
+     * itself. Each new socket looks for renewed files first. Thread-safe.
      *
      * @throws ConfigException if the settings or the files cannot be used now
      */

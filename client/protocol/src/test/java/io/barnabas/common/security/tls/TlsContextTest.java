@@ -247,8 +247,7 @@ class TlsContextTest {
     void shouldGiveTheSocketsOfHttpClientsItsVersionsAndCipherSuites() throws IOException {
         TlsConfig config = config("ssl.enabled.protocols=TLSv1.3 ssl.cipher.suites=TLS_AES_256_GCM_SHA384");
 
-        try (SSLSocket socket =
-                (SSLSocket) TlsContext.forClient(config).socketFactory().createSocket()) {
+        try (SSLSocket socket = (SSLSocket) TlsRenewal.clientSockets(config).createSocket()) {
             assertEquals(List.of("TLSv1.3"), List.of(socket.getEnabledProtocols()));
             assertEquals(List.of("TLS_AES_256_GCM_SHA384"), List.of(socket.getEnabledCipherSuites()));
         }

@@ -11,6 +11,7 @@ import io.barnabas.coordination.zookeeper.ZooKeeperCertificates;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.MasterKeyConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
+import io.barnabas.server.security.sasl.BrokerLogins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * All certificates whose expiry would break connections of this broker. Those of the listeners are in memory. Those of the outgoing
- * connections to ZooKeeper, Vault and the schema registry are read from files and servers from time to time.
+ * connections to ZooKeeper, Vault, an OAuth provider and the schema registry are read from files and servers from time to time.
  */
 public final class CertificateWatch {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
@@ -64,6 +65,12 @@ public final class CertificateWatch {
         }
         readers.addAll(ofHttpClient(config, MasterKeyConfigs.VAULT_PREFIX, "Vault"));
         readers.addAll(ofHttpClient(config, SchemaConfigs.PREFIX, "the schema registry"));
+        config.listeners().listeners().stream()
+                .filter(listener -> listener.securityProtocol().usesSasl())
+                .flatMap(listener -> new BrokerLogins(config, listener.name()).tlsToIdentityProvider().stream())
+                .filter(tls -> tls.keyStore().isPresent())
+                .forEach(tls -> readers.add(
+                        () -> TlsContext.forClient(tls).watched("the broker's connection to the OAuth provider")));
         return readers;
     }
 

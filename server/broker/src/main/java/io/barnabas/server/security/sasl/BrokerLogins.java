@@ -5,7 +5,9 @@ import io.barnabas.common.config.Password;
 import io.barnabas.common.security.SaslLogins;
 import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.common.security.jaas.JaasEntry;
+import io.barnabas.common.security.oauthbearer.IdentityProvider;
 import io.barnabas.common.security.sasl.SaslLogin;
+import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.ListenerSettings;
 import io.barnabas.server.config.PluginSetting;
@@ -100,6 +102,15 @@ public final class BrokerLogins {
         try {
             return entry(mechanism).map(entry -> entry.option("username"));
         } catch (ConfigException ofPlugin) {
+            return Optional.empty();
+        }
+    }
+
+    /** The TLS options of this broker's connections to an OAuth provider. It is empty if a plugin makes those connections. */
+    public Optional<TlsConfig> tlsToIdentityProvider() {
+        try {
+            return entry("OAUTHBEARER").flatMap(IdentityProvider::tls);
+        } catch (ConfigException ofPluginOrOtherMechanism) {
             return Optional.empty();
         }
     }

@@ -3,6 +3,7 @@ package io.barnabas.server.security.listener;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.security.SaslLogins;
 import io.barnabas.common.security.tls.ExpiryLog;
 import io.barnabas.common.security.tls.TestCertificates;
 import io.barnabas.common.security.tls.TestCertificates.Format;
@@ -107,6 +108,26 @@ class CertificateWatchTest {
         watch.check(START.toEpochMilli());
         // Then
         assertEquals(served, watch.all());
+    }
+
+    @Test
+    void shouldWatchTheClientCertificateForTheOAuthProvider() throws Exception {
+        // Given
+        Path file = authority.issue("client", "CN=broker").keyStore("client", Format.PEM);
+        KafkaConfig config = KafkaConfig.of(Map.of(
+                "zookeeper.connect", "zk:2181",
+                "listeners", "PLAINTEXT://:9092,SASL_PLAINTEXT://:9093",
+                "listener.name.sasl_plaintext.oauthbearer.sasl.jaas.config",
+                        SaslLogins.module("OAUTHBEARER") + " required ssl.keystore.type=PEM ssl.keystore.location=\""
+                                + file.toString().replace('\\', '/') + "\";"));
+        CertificateWatch watch = new CertificateWatch(config, List::of, Runnable::run);
+        // When
+        watch.check(START.toEpochMilli());
+        // Then
+        assertEquals(
+                new WatchedCertificate(
+                        "the broker's connection to the OAuth provider", authority.certificate("client"), false),
+                watch.all().get(0));
     }
 
     @Test
