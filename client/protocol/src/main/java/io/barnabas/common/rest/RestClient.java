@@ -5,13 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.common.security.tls.TlsRenewal;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URL;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -23,10 +26,12 @@ import javax.net.ssl.SSLSocketFactory;
  * @param sockets null for the JDK's trusted certificates
  */
 public record RestClient(SSLSocketFactory sockets, boolean verifiesHostName, Limits limits) {
+    private static final int READ_TIMEOUTS_PER_BODY = 5;
+
     /**
      * The limits of a request.
      *
-     * @param readTimeoutMs the time limit for each part of the response
+     * @param readTimeoutMs the time limit for each part of the response; 0 for none. The whole body may take five times as long
      * @param maxBytes a longer response body is truncated
      */
     public record Limits(int connectTimeoutMs, int readTimeoutMs, int maxBytes) {}
@@ -82,12 +87,31 @@ public record RestClient(SSLSocketFactory sockets, boolean verifiesHostName, Lim
             int status = connection.getResponseCode();
             boolean isError = status >= HttpURLConnection.HTTP_BAD_REQUEST;
             try (InputStream answer = isError ? connection.getErrorStream() : connection.getInputStream()) {
-                return new Response(status, answer == null ? new byte[0] : answer.readNBytes(limits.maxBytes()));
+                return new Response(status, answer == null ? new byte[0] : readBody(answer));
             }
         } finally {
             // After a complete response, the JDK keeps the connection for the next request.
             connection.disconnect();
         }
+    }
+
+    /** Without a limit for the whole body, a server that sends a byte now and then would hold the caller's thread for ever. */
+    private byte[] readBody(InputStream answer) throws IOException {
+        long limitMs = (long) READ_TIMEOUTS_PER_BODY * limits.readTimeoutMs();
+        long beginNs = System.nanoTime();
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        byte[] part = new byte[8192];
+        while (body.size() < limits.maxBytes()) {
+            if (limitMs > 0 && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) > limitMs) {
+                throw new SocketTimeoutException("The response was not complete after " + limitMs + " ms");
+            }
+            int length = answer.read(part, 0, Math.min(part.length, limits.maxBytes() - body.size()));
+            if (length < 0) {
+                break;
+            }
+            body.write(part, 0, length);
+        }
+        return body.toByteArray();
     }
 
     private void secure(HttpsURLConnection connection) {

@@ -220,6 +220,31 @@ class OAuthBearerLoginTest {
     }
 
     @Test
+    void shouldGiveUpOnAResponseThatNeverEnds() throws IOException {
+        // Given
+        Map<String, Object> settings = settings(provider() + "/endless");
+        provider.createContext("/token/endless", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            // The write fails when the client has closed the connection.
+            while (true) {
+                exchange.getResponseBody().write(' ');
+                exchange.getResponseBody().flush();
+                Await.backOff(5);
+            }
+        });
+        settings.put("sasl.login.retry.backoff.max.ms", 0L);
+        settings.put("sasl.login.read.timeout.ms", 100);
+        OAuthBearerLogin login = OAuthBearerLogin.of(credentials(), settings);
+
+        // When
+        SaslException failure = assertThrows(LoginUnavailableException.class, () -> login.newClient("h"));
+
+        // Then the attempt has ended, and not only the login's wait for it.
+        assertTrue(failure.getMessage().startsWith("No OAuth token from"), failure.getMessage());
+        login.stopRenewal();
+    }
+
+    @Test
     void shouldRefuseSettingsWithoutASourceOfTokens() {
         assertThrows(ConfigException.class, () -> OAuthBearerLogin.of(credentials(), settings(null)));
         assertThrows(ConfigException.class, () -> OAuthBearerLogin.of(credentials(), settings("ftp://h/")));
