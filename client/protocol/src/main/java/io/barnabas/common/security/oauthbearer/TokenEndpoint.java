@@ -12,6 +12,7 @@ import java.net.HttpURLConnection;
 import java.net.URL;
 import java.security.cert.CertificateException;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLSocketFactory;
@@ -31,6 +32,9 @@ final class TokenEndpoint implements TokenSource {
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
     private static final int MAX_DOUBLINGS = 10;
     private static final int HTTP_TOO_MANY_REQUESTS = 429;
+    /** The statuses with which providers refuse a client's credentials (RFC 6749, section 5.2). */
+    private static final Set<Integer> REFUSALS = Set.of(400, 401, 403);
+
     private static final Map<String, String> HEADERS =
             Map.of("Accept", "application/json", "Content-Type", "application/x-www-form-urlencoded");
 
@@ -40,6 +44,8 @@ final class TokenEndpoint implements TokenSource {
     private final String body;
     private final RestClient client;
     private final Limits limits;
+    /** Whether the URL has ever given a token. Only the thread that renews the token uses it. */
+    private boolean hasWorked;
 
     /**
      * Creates the client of one token endpoint.
@@ -104,22 +110,29 @@ final class TokenEndpoint implements TokenSource {
         RestClient.Response response = client.send("POST", url, authorization, HEADERS, body.getBytes(UTF_8));
         int status = response.status();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
-            String message = " answers with the HTTP status " + status;
-            throw status >= HttpURLConnection.HTTP_INTERNAL_ERROR || status == HTTP_TOO_MANY_REQUESTS
-                    ? new IOException("it" + message)
-                    : new RefusedException(shownUrl + message);
+            String problem = " answers with the HTTP status " + status;
+            if (status >= HttpURLConnection.HTTP_INTERNAL_ERROR || status == HTTP_TOO_MANY_REQUESTS) {
+                throw new IOException("it" + problem);
+            }
+            throw REFUSALS.contains(status) ? new RefusedException(shownUrl + problem) : unexpected(problem);
         }
         return token(response.body());
     }
 
-    private String token(byte[] answer) throws RefusedException {
+    private String token(byte[] answer) throws IOException {
         try {
             if (Json.object(answer, "The answer").get("access_token") instanceof String token && !token.isBlank()) {
+                hasWorked = true;
                 return token.trim();
             }
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(shownUrl + " answers, but not in JSON");
+            throw unexpected(" answers, but not in JSON");
         }
-        throw new RefusedException(shownUrl + " answers without an access_token");
+        throw unexpected(" answers without an access_token");
+    }
+
+    /** At first, such a response means that the URL is wrong. Later it comes from a proxy or a maintenance page, and will pass. */
+    private IOException unexpected(String problem) {
+        return hasWorked ? new IOException("it" + problem) : new RefusedException(shownUrl + problem);
     }
 }

@@ -18,6 +18,7 @@ import io.barnabas.common.security.sasl.RenewalWindow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -137,7 +138,7 @@ class OAuthBearerLoginTest {
 
     @Test
     void shouldExplainWhyThereIsNoToken() throws IOException {
-        OAuthBearerLogin login = OAuthBearerLogin.of(credentials(), settings(provider()));
+        Map<String, Object> settings = settings(provider());
         Map.of(
                         "401 {}", "HTTP status 401",
                         "200 <html>", "not in JSON",
@@ -147,6 +148,7 @@ class OAuthBearerLoginTest {
                         "200 {\"access_token\":\"a.!.c\"}", "cannot be read")
                 .forEach((answer, reason) -> {
                     responses.add(answer);
+                    OAuthBearerLogin login = OAuthBearerLogin.of(credentials(), settings);
                     String message = assertThrows(SaslException.class, () -> login.newClient("h"))
                             .getMessage();
                     assertTrue(message.contains(reason), message);
@@ -217,6 +219,19 @@ class OAuthBearerLoginTest {
         provider.stop(0);
         assertThrows(LoginUnavailableException.class, () -> login.newClient("h"));
         login.stopRenewal();
+    }
+
+    @Test
+    void shouldLetClientsRetryAfterAMaintenancePageOnlyIfTheUrlHasWorked() throws IOException {
+        TokenEndpoint endpoint = new TokenEndpoint(
+                URI.create(provider()).toURL(), null, "", null, new TokenEndpoint.Limits(60_000, 60_000, 1, 0));
+        responses.addAll(List.of("404 {}", "200 {\"access_token\":\"t\"}", "404 {}", "200 <html>", "401 {}"));
+
+        assertFalse(assertThrows(IOException.class, endpoint::fetch) instanceof LoginUnavailableException);
+        assertEquals("t", endpoint.fetch());
+        assertThrows(LoginUnavailableException.class, endpoint::fetch);
+        assertThrows(LoginUnavailableException.class, endpoint::fetch);
+        assertFalse(assertThrows(IOException.class, endpoint::fetch) instanceof LoginUnavailableException);
     }
 
     @Test
