@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
  * ends at once.
  *
  * <p>The check of a SCRAM password takes milliseconds, and anybody can ask for it. So all passwords share one thread, which pauses
- * after a wrong one. Tokens have a thread of their own, so that these pauses do not delay them. That thread never pauses, because a
- * token cannot be guessed. On each thread, a {@link LoginQueue} decides the order.
+ * after a wrong one. Tokens have a thread of their own, so that these pauses do not delay them. That thread does not pause after a
+ * wrong token, because a token cannot be guessed. It can wait a few seconds for the keys of a slow provider. On each thread, a {@link LoginQueue} decides the order.
  */
 public final class HttpLogins implements AutoCloseable {
     /** The name of the HTTP listener in the audit log. */

@@ -15,9 +15,12 @@ import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Loads key stores and trust stores. Failures name the store, the cause and the setting, and contain no secret. */
 final class KeyStores {
+    private static final Pattern END = Pattern.compile("-----END [A-Z0-9 ]+-----");
+
     private static final String ALIAS = "kafka";
 
     private KeyStores() {}
@@ -53,6 +56,28 @@ final class KeyStores {
             }
             return store;
         });
+    }
+
+    /**
+     * Refuses PEM that ends inside a block, as while another process writes the file. Reading it would skip that block, which can be an
+     * intermediate CA. Only a renewal checks this, because Apache Kafka starts with such a file.
+     *
+     * @throws ConfigException if the store is incomplete or cannot be read
+     */
+    static void throwIfTruncated(StoreConfig config) {
+        if (!config.isPresent() || !config.isPem()) {
+            return;
+        }
+        String name = config.location() == null ? "The PEM in the settings" : config.location();
+        try {
+            String text = text(config);
+            String lastBlock = text.substring(Math.max(0, text.lastIndexOf("-----BEGIN")));
+            if (lastBlock.startsWith("-----BEGIN") && !END.matcher(lastBlock).find()) {
+                throw new ConfigException(name + " is incomplete: its last BEGIN has no END");
+            }
+        } catch (IOException e) {
+            throw new ConfigException(name + " cannot be read: " + e);
+        }
     }
 
     private static String text(StoreConfig config) throws IOException {

@@ -77,6 +77,7 @@ public final class TlsRenewal {
                 return present;
             }
             TlsContext read = reader.apply(config);
+            source.storesChangedSince(present.source()).forEach(KeyStores::throwIfTruncated);
             if (config.keyStore().isPresent()) {
                 read.throwIfKeysDoNotMatch();
             }

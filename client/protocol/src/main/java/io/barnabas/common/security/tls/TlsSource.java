@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The settings and the versions of the files from which a {@link TlsContext} is read. While they stay equal, there is nothing new to read.
@@ -20,6 +22,18 @@ record TlsSource(TlsConfig config, String keyFile, String trustFile) {
     /** This source with the key store of another one. */
     TlsSource withKeysOf(TlsSource other) {
         return new TlsSource(config.withKeyStore(other.config.keyStore()), other.keyFile, trustFile);
+    }
+
+    /** Returns the stores whose files or settings are not those of an earlier source. */
+    List<StoreConfig> storesChangedSince(TlsSource earlier) {
+        List<StoreConfig> changed = new ArrayList<>();
+        if (!keyFile.equals(earlier.keyFile) || !config.keyStore().equals(earlier.config.keyStore())) {
+            changed.add(config.keyStore());
+        }
+        if (!trustFile.equals(earlier.trustFile) || !config.trustStore().equals(earlier.config.trustStore())) {
+            changed.add(config.trustStore());
+        }
+        return changed;
     }
 
     /** The version includes the real path, because Kubernetes replaces files by switching a symbolic link. */

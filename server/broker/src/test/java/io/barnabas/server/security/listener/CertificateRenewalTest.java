@@ -13,6 +13,7 @@ import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.KafkaConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,6 +121,18 @@ class CertificateRenewalTest {
         // Given
         startWithFile();
         install("expired");
+        // When
+        renewOn(0);
+        // Then
+        assertAllUse("old");
+    }
+
+    @Test
+    void shouldWaitUntilTheLastCertificateOfAChainIsWritten() throws Exception {
+        // Given
+        startWithFile();
+        install("new");
+        Files.writeString(dir.resolve("tls.pem"), "-----BEGIN CERTIFICATE-----\nMIIB", StandardOpenOption.APPEND);
         // When
         renewOn(0);
         // Then
