@@ -21,6 +21,8 @@ RECORDS_OF_16_KIB = 15
 BATCHES_PER_FETCH = 64
 # The default of max.in.flight.requests.per.connection.
 PRODUCE_IN_FLIGHT = 5
+# The default of socket.send.buffer.bytes, which both brokers use on the loopback interface.
+SEND_BUFFER_BYTES = 102_400
 # Consuming is cheap, so a round reads the volume several times.
 CONSUME_PASSES = 10
 # The JVM optimizes a method after about 15,000 calls.
@@ -155,6 +157,7 @@ def limit_cpu_seconds(program, file, load):
     with socket.create_server(("127.0.0.1", 0)) as listener, connect(listener.getsockname()) as connection:
         with listener.accept()[0] as served:
             served.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            served.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, SEND_BUFFER_BYTES)
             sizes = len(load.requests[0]), load.response_bytes, load.batch_bytes
             process = subprocess.Popen([program, file, *map(str, sizes)], stdin=served)
         exchange(connection, load)
