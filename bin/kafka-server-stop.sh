@@ -7,8 +7,9 @@ for argument in "$@"; do
     --node-id=?*) key='(node|broker)\.id' wanted=${argument#*=} ;;
     # As in Apache's script, an id takes precedence.
     --process-role=?*) [ -n "$key" ] || key='process\.roles' wanted=${argument#*=} ;;
-    # A mistyped selection must not stop all brokers. Other words are ignored: many service files pass server.properties.
-    --* | -h | -help) echo "USAGE: $0 [--node-id=ID | --process-role=ROLE]" >&2; exit 1 ;;
+    # A mistyped selection must not stop all brokers. Other words are ignored: many service files pass -daemon and server.properties.
+    -daemon) ;;
+    -* | *node-id=* | *process-role=*) echo "USAGE: $0 [--node-id=ID | --process-role=ROLE]" >&2; exit 1 ;;
   esac
 done
 

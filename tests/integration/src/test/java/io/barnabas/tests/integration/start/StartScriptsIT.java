@@ -316,6 +316,8 @@ class StartScriptsIT {
         "--process-role=controller, ''",
         "--node-id, ''",
         "-h, ''",
+        "-node-id=1, ''",
+        "node-id=1, ''",
         "-daemon, 101 102"
     })
     void shouldStopOnlyTheBrokerThatWasNamed(String argument, String signalled) throws IOException {
