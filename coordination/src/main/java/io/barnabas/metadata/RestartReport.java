@@ -49,7 +49,7 @@ public record RestartReport(DescribeRestartsResponseData response) {
         if (check.neverSafe() > 0 && !acceptNeverSafe) {
             return Verdict.NEVER;
         }
-        return check.notYetSafe() > 0 || lacksController(check) || check.keyCheckFailed()
+        return check.notYetSafe() > 0 || lacksController(check) || check.keyCheckFailed() || check.keyCheckUnknown()
                 ? Verdict.NOT_YET
                 : Verdict.YES;
     }
@@ -73,7 +73,10 @@ public record RestartReport(DescribeRestartsResponseData response) {
         }
         if (check.keyCheckFailed()) {
             lines.add("Its check of the master key has failed, so a restart could make its encrypted records"
-                    + " unreadable. kafka-encryption.sh --status shows the cause.");
+                    + " unreadable. Repair the key first: kafka-encryption.sh --status shows the cause.");
+        } else if (check.keyCheckUnknown()) {
+            lines.add("It " + check.problem() + ", so a restart may not be safe: it could have lost a master key,"
+                    + " for example. If this lasts, read its log before you stop it by hand.");
         }
         byReason.forEach((reason, names) -> lines.add(reason + ": " + String.join(", ", names)));
         if (named.size() < check.affected()) {

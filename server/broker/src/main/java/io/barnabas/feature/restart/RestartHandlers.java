@@ -160,7 +160,7 @@ final class RestartHandlers {
         Errors error = Errors.forCode(response.errorCode());
         return error == Errors.NONE
                 ? new Condition(response.minIsr(), response.problem(), response.keyCheckFailed())
-                : new Condition(ownMinIsr, "responds with " + error, false);
+                : new Condition(ownMinIsr, "responds with " + error, null);
     }
 
     private static DescribeConfigsRequestData minIsrRequest(int brokerId) {

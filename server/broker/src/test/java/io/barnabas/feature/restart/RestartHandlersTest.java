@@ -273,10 +273,23 @@ class RestartHandlersTest {
 
         // Then: they may not stop, but their replicas still count as in sync
         String reason = "Its check of the master key has failed, so a restart could make its encrypted records"
-                + " unreadable. kafka-encryption.sh --status shows the cause.";
+                + " unreadable. Repair the key first: kafka-encryption.sh --status shows the cause.";
         assertNotYet(1, reason);
         assertNotYet(3, reason);
         assertYes(2);
+    }
+
+    @Test
+    void shouldNotLetARegisteredBrokerStopThatDoesNotReportItsCondition() {
+        topic("t", ALL, 1, 2, 3);
+        String reason = ", so a restart may not be safe: it could have lost a master key, for example."
+                + " If this lasts, read its log before you stop it by hand.";
+
+        ours.put(3, new DescribeRestartsResponseData().setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code()));
+        assertNotYet(3, "It responds with CLUSTER_AUTHORIZATION_FAILED" + reason);
+
+        responding.remove(3);
+        assertNotYet(3, "It does not respond" + reason);
     }
 
     @Test
