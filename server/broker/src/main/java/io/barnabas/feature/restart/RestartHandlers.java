@@ -21,6 +21,7 @@ import io.barnabas.coordination.RestartStore.Snapshot;
 import io.barnabas.coordination.RestartStore.StoredLease;
 import io.barnabas.feature.FeatureContext;
 import io.barnabas.feature.restart.StopChecks.Condition;
+import io.barnabas.feature.restart.StopChecks.KeyCheckResult;
 import io.barnabas.metadata.ProblemGauge;
 import io.barnabas.metadata.RollingRestartLease;
 import io.barnabas.server.handler.Permissions;
@@ -90,7 +91,7 @@ final class RestartHandlers {
             return CompletableFuture.completedFuture(new DescribeRestartsResponseData()
                     .setMinIsr(own.minIsr())
                     .setProblem(own.problem())
-                    .setKeyCheckFailed(own.keyCheckFailed()));
+                    .setKeyCheckFailed(own.keyCheck() == KeyCheckResult.FAILED));
         }
         Permissions.requireCluster(context, AclOperation.DESCRIBE);
         throwIfDisconnected();
@@ -128,7 +129,7 @@ final class RestartHandlers {
         return new Condition(
                 broker.config().minInsyncReplicas(),
                 ownProblem.get().orElse(null),
-                ProblemGauge.FAILED_KEY_CHECK.read(broker.metrics()) > 0);
+                KeyCheckResult.reported(ProblemGauge.FAILED_KEY_CHECK.read(broker.metrics()) > 0));
     }
 
     /** Returns the condition of each broker that responds. A dead one stays registered until its session expires. */
@@ -153,14 +154,15 @@ final class RestartHandlers {
                                 minIsrRequest(id),
                                 1,
                                 (DescribeConfigsResponseData response) ->
-                                        new Condition(minIsr(response, ownMinIsr), null, false)));
+                                        new Condition(minIsr(response, ownMinIsr), null, KeyCheckResult.PASSED)));
     }
 
     private static Condition condition(DescribeRestartsResponseData response, int ownMinIsr) {
         Errors error = Errors.forCode(response.errorCode());
         return error == Errors.NONE
-                ? new Condition(response.minIsr(), response.problem(), response.keyCheckFailed())
-                : new Condition(ownMinIsr, "responds with " + error, null);
+                ? new Condition(
+                        response.minIsr(), response.problem(), KeyCheckResult.reported(response.keyCheckFailed()))
+                : new Condition(ownMinIsr, "responds with " + error, KeyCheckResult.UNKNOWN);
     }
 
     private static DescribeConfigsRequestData minIsrRequest(int brokerId) {

@@ -30,10 +30,22 @@ record StopChecks(Snapshot cluster, Map<Integer, Condition> conditions, long now
      *
      * @param minIsr its default min.insync.replicas
      * @param problem why no partition should rely on it, as the end of a sentence about it; null if it has none
-     * @param keyCheckFailed whether it may be unable to unwrap the keys of its encrypted logs after a restart; null if it
-     *     has not said
      */
-    record Condition(int minIsr, @Nullable String problem, @Nullable Boolean keyCheckFailed) {}
+    record Condition(int minIsr, @Nullable String problem, KeyCheckResult keyCheck) {}
+
+    /** The result of a broker's last check of its master key. */
+    enum KeyCheckResult {
+        /** The key works, or the broker needs none. */
+        PASSED,
+        /** After a restart, the broker may be unable to unwrap the keys of its encrypted logs. */
+        FAILED,
+        /** The broker has not reported a result. */
+        UNKNOWN;
+
+        static KeyCheckResult reported(boolean hasFailed) {
+            return hasFailed ? FAILED : PASSED;
+        }
+    }
 
     private static final int MAX_NAMED = 10_000;
     private static final Comparator<Condition> BY_MIN_ISR = Comparator.comparingInt(Condition::minIsr);
@@ -56,13 +68,13 @@ record StopChecks(Snapshot cluster, Map<Integer, Condition> conditions, long now
         List<StopCheck> checks = new ArrayList<>();
         byBroker.forEach((id, partitions) -> {
             Condition condition = conditions.get(id);
-            Boolean keyCheckFailed = condition == null ? null : condition.keyCheckFailed();
+            KeyCheckResult keyCheck = condition == null ? KeyCheckResult.UNKNOWN : condition.keyCheck();
             StopCheck check = new StopCheck()
                     .setBrokerId(id)
                     .setProblem(problem(id))
-                    .setKeyCheckFailed(Boolean.TRUE.equals(keyCheckFailed))
-                    .setKeyCheckUnknown(
-                            keyCheckFailed == null && cluster.brokers().containsKey(id));
+                    .setKeyCheckFailed(keyCheck == KeyCheckResult.FAILED)
+                    .setKeyCheckUnknown(keyCheck == KeyCheckResult.UNKNOWN
+                            && cluster.brokers().containsKey(id));
             for (Partition partition : partitions) {
                 countLag(check, partition.state());
                 countOutage(check, partition, MAX_NAMED / byBroker.size());
