@@ -43,9 +43,11 @@ public final class KeyFile implements MasterKey {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Path file;
+    private final SecretFile secrets;
 
     public KeyFile(Path file) {
         this.file = file;
+        this.secrets = new SecretFile(file);
     }
 
     /**
@@ -176,7 +178,7 @@ public final class KeyFile implements MasterKey {
 
     private List<byte[]> keys(String failure) {
         try {
-            return parse(file, SecretFile.read(file));
+            return parse(file, secrets.readWithTimeout());
         } catch (IOException e) {
             throw new KeyUnavailableException(failure + e.getMessage(), e);
         }

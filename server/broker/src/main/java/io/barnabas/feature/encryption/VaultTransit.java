@@ -37,11 +37,13 @@ final class VaultTransit implements MasterKey {
     private static final Pattern PLAINTEXT = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
     private final MasterKeyConfig.Vault config;
+    private final SecretFile tokenFile;
     /** The HTTP client. It is null before the first request and after a failed one, so that renewed certificates are read. */
     private volatile @Nullable RestClient client;
 
     VaultTransit(MasterKeyConfig.Vault config) {
         this.config = config;
+        this.tokenFile = new SecretFile(config.tokenFile());
     }
 
     @Override
@@ -114,7 +116,7 @@ final class VaultTransit implements MasterKey {
      * @throws IOException with sentences for the operator
      */
     private Map<?, ?> post(String operation, String secret, Map<String, ?> request) throws IOException {
-        String token = SecretFile.read(config.tokenFile()).strip();
+        String token = tokenFile.readWithTimeout().strip();
         // The JDK would show an invalid header in its exception.
         if (!token.matches("[!-~]+")) {
             throw new IOException(config.tokenFile() + " must have a token and nothing else.");

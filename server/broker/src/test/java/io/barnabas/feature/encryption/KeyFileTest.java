@@ -10,13 +10,17 @@ import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.KeyWrap;
 import io.barnabas.storage.encryption.MasterKey.Wrapped;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +39,24 @@ class KeyFileTest {
     void nameTheFile() {
         file = folder.resolve("master.keys");
         keys = new KeyFile(file);
+    }
+
+    @Test
+    @Tag("slow")
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "It has no mkfifo")
+    void shouldReportAFileThatHangsAsUnavailable() throws Exception {
+        // Given: a named pipe without a writer, which blocks its reader
+        assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
+
+        // When
+        KeyUnavailableException thrown = assertThrows(KeyUnavailableException.class, () -> keys.wrap(KEY));
+        // A writer that comes and goes releases the reader.
+        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)
+                .close();
+
+        // Then
+        assertTrue(thrown.getMessage().contains(file + " has timed out"), thrown::getMessage);
     }
 
     @Test
