@@ -26,8 +26,6 @@ x-zookeeper: &zookeeper
 
 x-zookeeper-settings: &zookeeper-settings
   ZOOKEEPER_SERVERS: zookeeper-1:2888:3888;zookeeper-2:2888:3888;zookeeper-3:2888:3888
-  # Otherwise two servers that have lost their volumes would elect each other, and erase the data of the third.
-  ZOO_CFG_EXTRA: barnabas.protectLastCopy=true
   # It would log every health check.
   ZOOKEEPER_LOG4J_LOGGERS: org.apache.zookeeper.server.NIOServerCnxn=WARN
 

@@ -25,7 +25,6 @@ spec:
                 quorum.auth.enableSasl=true
                 quorum.auth.learnerRequireSasl=true
                 quorum.auth.serverRequireSasl=true
-                barnabas.protectLastCopy=true
                 # At first, DNS may have no address for this pod, or its old one.
                 quorumListenOnAllIPs=true
                 {{- range until $size }}

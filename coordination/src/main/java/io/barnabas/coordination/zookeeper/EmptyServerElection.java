@@ -60,11 +60,11 @@ final class EmptyServerElection extends FastLeaderElection {
         this.server = server;
     }
 
-    /** Runs a member of an ensemble. It uses this election if the settings ask for that, and if it starts without data. */
+    /** Runs a member of an ensemble. It uses this election if it starts without data, unless the settings turn that off. */
     static final class Launcher extends org.apache.zookeeper.server.quorum.QuorumPeerMain {
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
-            return Boolean.getBoolean(PROPERTY) ? new Server() : super.getQuorumPeer();
+            return "false".equalsIgnoreCase(System.getProperty(PROPERTY)) ? super.getQuorumPeer() : new Server();
         }
     }
 
@@ -135,7 +135,11 @@ final class EmptyServerElection extends FastLeaderElection {
         });
         Set<Long> silent = silent();
         if (heard.containsKey(server.getMyId()) && !silent.isEmpty() && !silent.equals(reported)) {
-            LOG.info("This server has no data. It waits for a working ensemble, or for the servers {}", silent);
+            LOG.warn(
+                    "This server has no data. It waits for a working ensemble, or for the servers {}, which may have the"
+                            + " last copy. Start them. If one is gone for good, start a server without data in its place,"
+                            + " or restart this server with barnabas.protectLastCopy=false, which gives up that copy.",
+                    silent);
             reported = silent;
         }
         // ZooKeeper offers a candidate only when its vote arrives. A new round makes all servers send their votes

@@ -114,7 +114,7 @@ final class ZooKeeperStep implements Step {
         } else if (answer.contains("not currently serving requests")) {
             seen.add(server + " is ZooKeeper, but it is not serving requests");
             advice.add("Its ensemble has no majority: start the other ZooKeeper servers, and check server.N in"
-                    + " zookeeper.properties and the myid files.");
+                    + " zookeeper.properties and the myid files. A server without data waits for all the others.");
         } else {
             seen.add(server + " answers, but not as ZooKeeper does");
             advice.add("Another service has this port; ZooKeeper's is clientPort in zookeeper.properties.");

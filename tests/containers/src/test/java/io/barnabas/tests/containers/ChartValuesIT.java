@@ -219,7 +219,7 @@ class ChartValuesIT {
     void shouldProtectTheLastCopyOfZooKeepersDataAlikeInInstallAndUpgrade() {
         String install = render("{}");
 
-        assertTrue(install.contains(" barnabas.protectLastCopy=true\n"), install);
+        assertFalse(install.contains("barnabas.protectLastCopy=false"), install);
         assertEquals(install, output(helm("{}", "template", "kafka", "--is-upgrade")));
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.tests.integration.start;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
 import io.barnabas.tests.integration.ZooKeeperEnsemble;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three ZooKeeper servers lose disks. They have the setting of our chart and our compose file. */
+/** Three ZooKeeper servers lose disks. */
 @Tag("thorough")
 class ZooKeeperLastCopyIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -29,7 +30,7 @@ class ZooKeeperLastCopyIT {
 
     @BeforeEach
     void configure() {
-        ensemble = ZooKeeperEnsemble.stopped(work, 3, "barnabas.protectLastCopy=true", "syncLimit=25");
+        ensemble = ZooKeeperEnsemble.stopped(work, 3, "syncLimit=25");
     }
 
     @AfterEach
@@ -82,6 +83,7 @@ class ZooKeeperLastCopyIT {
         // Given
         startWithoutFirstServer();
         assertFalse(ensemble.serves(3));
+        assertTrue(ensemble.process(3).said("start a server without data in its place"), ensemble::transcript);
         ensemble.kill(3);
         startAndAwait(1, 3);
         create("/kept");
@@ -92,6 +94,15 @@ class ZooKeeperLastCopyIT {
 
         // Then
         assertKept();
+    }
+
+    @Test
+    void shouldGoOnWithoutAServerIfTheProtectionIsOff() {
+        ensemble = ZooKeeperEnsemble.stopped(work, 3, "barnabas.protectLastCopy=false");
+
+        List.of(2, 3).forEach(ensemble::launch);
+
+        Await.until("two serve", LIMIT, () -> ensemble.serves(2) && ensemble.serves(3), ensemble::transcript);
     }
 
     private void startAndAwait(int... ids) {
