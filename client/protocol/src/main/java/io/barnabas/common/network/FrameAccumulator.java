@@ -11,8 +11,9 @@ import io.netty.buffer.ByteBufAllocator;
  *
  * <p>Memory: nothing is held while no bytes are waiting. The buffer grows to at most {@value #GROWTH} times (above 1 MiB: twice)
  * the bytes that have arrived, and never past the frame's length. For frames of up to {@link #FREE_BYTES} it needs no
- * reservation. For larger ones, each step beyond {@link #HEAD_BYTES} needs a reservation from {@link FrameMemory}. While that is
- * refused, {@link #isWaiting()} is true, and the caller must not read until {@link #maybeGrow()} has succeeded.
+ * reservation. For larger ones, each step beyond {@link #HEAD_BYTES} needs a reservation from {@link FrameMemory}, and so does every
+ * step while other frames wait for memory. While a reservation is refused, {@link #isWaiting()} is true, and the caller must not read
+ * until {@link #maybeGrow()} has succeeded.
  */
 public final class FrameAccumulator {
     /** The largest frame that is buffered without a reservation, so that it never waits for larger ones. */
@@ -136,6 +137,11 @@ public final class FrameAccumulator {
         return reservedBytes > 0;
     }
 
+    /** Whether the current or next frame would have to wait for memory if it were larger than {@link #FREE_BYTES}. */
+    public boolean mayHaveToWait() {
+        return !hasReservation() && memory.isWanted(FREE_BYTES);
+    }
+
     /** The length of the current frame, or -1 if it has not arrived. */
     public int announcedBytes() {
         return buffer == null || buffer.readableBytes() < LENGTH_BYTES ? -1 : buffer.getInt(buffer.readerIndex());
@@ -202,6 +208,9 @@ public final class FrameAccumulator {
         int wanted = wantedCapacity(neededBytes, freeBytes);
         if (wanted > freeBytes) {
             maybeGuard();
+        }
+        // Thousands of frames may wait for memory, so a frame that must wait anyway does not fill its head first.
+        if (wanted > freeBytes || (neededBytes > FREE_BYTES && memory.isWanted(announcedBytes()))) {
             missingBytes =
                     wanted <= reservedBytes ? 0 : memory.reservationFor(wanted, announcedBytes()) - reservedBytes;
             grow(wanted);
@@ -213,7 +222,7 @@ public final class FrameAccumulator {
     private void grow(int capacity) {
         if (missingBytes == 0 || memory.reserve(missingBytes, announcedBytes())) {
             reservedBytes += missingBytes;
-            // There can be more bytes than expected, because the last bytes of a closing peer are read unrequested.
+            // There can be more bytes than expected, because TLS decrypts all the records of a read.
             moveTo(Math.max(capacity, buffer.readableBytes()));
         } else {
             refusedCapacity = capacity;

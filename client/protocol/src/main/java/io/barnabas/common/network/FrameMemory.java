@@ -18,6 +18,11 @@ public interface FrameMemory {
         return bufferBytes;
     }
 
+    /** Whether other connections wait for the memory that a frame of this size would use. */
+    default boolean isWanted(int frameBytes) {
+        return false;
+    }
+
     /**
      * Requests {@code bytes} more for a frame of {@code frameBytes}. If it returns false, the connection stops reading
      * and repeats the request when it is notified of free memory.

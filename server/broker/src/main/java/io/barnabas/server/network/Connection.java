@@ -563,6 +563,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Runnable 
         }
         boolean wanted =
                 channel.isWritable() && !accumulator.isWaiting() && (accumulator.bufferedBytes() == 0 || canBegin());
+        receiveAllocator.setPaused(!wanted);
         if (wanted != channel.config().isAutoRead()) {
             channel.config().setAutoRead(wanted);
         }

@@ -19,6 +19,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.WriteBufferWaterMark;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,8 @@ public final class SocketServer implements AutoCloseable {
         this.quotas = quotas;
         this.acceptors = transport.newGroup(1, "data-plane-kafka-socket-acceptor-" + config.brokerId());
         this.loginThreads = new LoginThreads(config.numNetworkThreads());
-        IdleTime idleTime = new IdleTime(transport.io(), loginThreads.handshakes()::busyNs, time);
+        IoHandlerFactory io = ResumableIoHandler.around(transport.io());
+        IdleTime idleTime = new IdleTime(io, loginThreads.handshakes()::busyNs, time);
         Map<EventLoop, ConnectionSweeper> sweepers = new ConcurrentHashMap<>();
         Consumer<EventLoop> addSweeper =
                 loop -> sweepers.put(loop, new ConnectionSweeper(time, sweepIntervalMs, quotas));
@@ -94,7 +96,7 @@ public final class SocketServer implements AutoCloseable {
                 config.numNetworkThreads(),
                 "data-plane-kafka-network-thread-" + config.brokerId(),
                 idleTime,
-                transport.io(),
+                io,
                 addSweeper);
         networkThreads.running().forEach(addSweeper);
         this.services = new ConnectionServices(

@@ -5,6 +5,7 @@ import io.barnabas.server.security.listener.ListenerSecurity;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;
@@ -46,8 +47,22 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
             ChannelPipeline pipeline = context.pipeline();
             pipeline.addAfter(context.name(), "files", new FileChunker(true));
             pipeline.addAfter(context.name(), "tls", tls);
+            pipeline.addAfter(context.name(), "reads", new OnlyAutoRead());
             context.fireChannelRead(bytes);
             pipeline.remove(this);
+        }
+    }
+
+    /**
+     * Drops the reads that the TLS handler requests by itself whenever a read has brought no content. A paused connection gets no bytes, so
+     * the handler would ask for ever.
+     */
+    private static final class OnlyAutoRead extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void read(ChannelHandlerContext context) {
+            if (context.channel().config().isAutoRead()) {
+                context.read();
+            }
         }
     }
 }

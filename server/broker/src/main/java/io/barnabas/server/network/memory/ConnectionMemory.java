@@ -52,6 +52,11 @@ public final class ConnectionMemory implements FrameMemory {
     }
 
     @Override
+    public boolean isWanted(int frameBytes) {
+        return pools.ofFrame(frameBytes).hasWaiting();
+    }
+
+    @Override
     public boolean reserve(int bytes, int frameBytes) {
         ofArrivingFrame = pools.ofFrame(frameBytes) == pools.large() ? large : usual;
         return ofArrivingFrame.reserve(bytes);
@@ -77,21 +82,13 @@ public final class ConnectionMemory implements FrameMemory {
         return ofArrivingFrame.heldBytes();
     }
 
-    /** Whether other connections wait for memory of the pool that the arriving frame uses. */
-    boolean isWanted() {
-        return poolOfArrivingFrame().hasWaiting();
-    }
-
     /**
      * Whether closing the connection would help others. A request that waits for its user's heap is only in the way of other users,
      * because the next request of the same user would wait too.
      */
     public boolean isInTheWay() {
-        return postponed == null ? isWanted() : poolOfArrivingFrame().hasWaitingExcept(ofArrivingFrame.user);
-    }
-
-    private RequestMemory poolOfArrivingFrame() {
-        return ofArrivingFrame == large ? pools.large() : pools.usual();
+        RequestMemory pool = ofArrivingFrame == large ? pools.large() : pools.usual();
+        return postponed == null ? pool.hasWaiting() : pool.hasWaitingExcept(ofArrivingFrame.user);
     }
 
     /** Takes the heap of a request and returns true, or keeps its frame until the heap is granted. */

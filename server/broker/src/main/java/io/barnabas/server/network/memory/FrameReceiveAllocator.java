@@ -3,6 +3,7 @@ package io.barnabas.server.network.memory;
 import io.barnabas.common.network.FrameAccumulator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.util.UncheckedBooleanSupplier;
@@ -12,6 +13,10 @@ import java.util.function.IntFunction;
  * Lets a socket read directly into the buffer of the current frame, so that its bytes are not copied later. Without a
  * current frame, the size of a read adapts to the previous reads and their number of requests. So a client that sends
  * very many small requests gets the same time as the others.
+ *
+ * <p>A connection that has stopped reading gets an empty buffer. Netty's epoll transport ignores {@code autoRead} when the peer has closed
+ * or reset the connection, and reads until a read returns nothing. Without the empty buffer, the requests of thousands of closed
+ * connections would be read without a reservation, instead of waiting in their sockets.
  */
 public final class FrameReceiveAllocator implements RecvByteBufAllocator {
     /** The number of requests after which a connection stops reading in one iteration of its event loop. */
@@ -19,6 +24,9 @@ public final class FrameReceiveAllocator implements RecvByteBufAllocator {
 
     private static final int MIN_BYTES = 512;
     private static final int FIRST_BYTES = 2 * 1024;
+    /** The largest read of a connection that may have to wait for memory. No limit counts what it has read by then. */
+    private static final int SCARCE_BYTES = 4 * 1024;
+
     private static final int MAX_READS_PER_TURN = 4;
 
     private static final AdaptiveRecvByteBufAllocator ADAPTIVE = adaptive();
@@ -26,6 +34,7 @@ public final class FrameReceiveAllocator implements RecvByteBufAllocator {
     private final FrameAccumulator accumulator;
     private int limitBytes = FIRST_BYTES;
     private int requests;
+    private boolean isPaused;
 
     public FrameReceiveAllocator(FrameAccumulator accumulator) {
         this.accumulator = accumulator;
@@ -36,6 +45,11 @@ public final class FrameReceiveAllocator implements RecvByteBufAllocator {
                 new AdaptiveRecvByteBufAllocator(MIN_BYTES, FIRST_BYTES, FrameAccumulator.FREE_BYTES);
         allocator.maxMessagesPerRead(MAX_READS_PER_TURN);
         return allocator;
+    }
+
+    /** Leaves all bytes in the socket, or ends that. Switch {@code autoRead} off for the same time, or the event loop polls the socket. */
+    public void setPaused(boolean paused) {
+        isPaused = paused;
     }
 
     /** Counts a request that has begun in this iteration. */
@@ -78,7 +92,14 @@ public final class FrameReceiveAllocator implements RecvByteBufAllocator {
 
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
-            return buffers.apply(Math.min(limitBytes, adaptive.guess()));
+            int maxBytes = accumulator.mayHaveToWait() ? Math.min(limitBytes, SCARCE_BYTES) : limitBytes;
+            return isPaused ? Unpooled.EMPTY_BUFFER : buffers.apply(Math.min(maxBytes, adaptive.guess()));
+        }
+
+        /** Netty takes a read of no bytes for the end of the input, but with an empty buffer it means nothing. */
+        @Override
+        public void lastBytesRead(int bytes) {
+            super.lastBytesRead(isPaused ? 0 : bytes);
         }
 
         @Override

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>These rules prevent many large requests, or a single huge one, from blocking the others:
  * <ol>
  *   <li>Requests of up to 64 KiB are not counted while they arrive, so they never wait for larger ones. The first 16
- *       KiB of a larger request are not counted either.
+ *       KiB of a larger request are not counted either, unless other requests wait.
  *   <li>A larger request reserves memory step by step while its bytes arrive, as long as half of the memory is free. After that it
  *       reserves its whole size at once. Otherwise slow senders would fill the memory with parts of requests, and all wait for the rest.
  *       If there is no memory, its connection stops reading and waits in a queue. Users take turns there, so that one
