@@ -93,7 +93,10 @@ public final class BrokerFeatures {
                 new AuditFeature(auditor),
                 new ClientsFeature(context),
                 new CoreFeatures.ReplicaChecks(context, storage.logs(), storage.logManager(), levels, certificates),
-                new RestartFeature(context, storage.logManager()),
+                new RestartFeature(
+                        context,
+                        storage.logManager(),
+                        storage.logFeatures().get(EncryptionFeature.class)::keyCheckFails),
                 new BalancerFeature(context)));
         if (storage.store() != null) {
             all.add(new TierFeature(context, storage.store(), storage.logManager()));

@@ -10,15 +10,18 @@ import io.barnabas.server.handler.ConfigCheck;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** Encryption at rest. It is created before the logs load, because a log needs its keys then. */
 public final class EncryptionFeature implements Feature {
     private final StorageContext context;
     private final EncryptionReconciler encryption;
+    private final Executor masterKeyThread;
 
     public EncryptionFeature(StorageContext context) {
         this.context = context;
         this.encryption = new EncryptionReconciler(context.keys(), context.rewrites(), context.metrics());
+        this.masterKeyThread = context.executors().slowWork().apply("master-key");
     }
 
     @Override
@@ -38,7 +41,14 @@ public final class EncryptionFeature implements Feature {
 
     @Override
     public List<RequestHandler<?>> handlers(ApiServices services) {
-        return EncryptionHandlers.of(encryption, context.executors().slowWork().apply("master-key"));
+        return EncryptionHandlers.of(encryption, masterKeyThread);
+    }
+
+    /** Checks the master keys now, and returns whether a restart could make encrypted records unreadable. It does not block. */
+    public CompletableFuture<Boolean> keyCheckFails() {
+        return context.keys().hasMasterKey()
+                ? CompletableFuture.supplyAsync(encryption::keyCheckFailsNow, masterKeyThread)
+                : CompletableFuture.completedFuture(false);
     }
 
     @Override

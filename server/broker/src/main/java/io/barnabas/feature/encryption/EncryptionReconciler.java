@@ -150,6 +150,11 @@ public final class EncryptionReconciler {
         return response;
     }
 
+    /** See {@link KeyCheck#failsNow}. */
+    boolean keyCheckFailsNow() {
+        return keyCheck.failsNow();
+    }
+
     private void check() {
         if (ring.hasMasterKey()) {
             for (UnifiedLog log : rotationDue()) {

@@ -1,5 +1,6 @@
 package io.barnabas.feature.encryption;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.EncryptionRules.KeySample;
 import io.barnabas.storage.encryption.KeyUnavailableException;
@@ -12,11 +13,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,6 +95,31 @@ final class KeyCheck {
 
     boolean isRequested() {
         return requested.get();
+    }
+
+    /**
+     * Whether the last check has failed, or a master key is unusable now. Thread-safe. It may wait for the key file and for Vault.
+     *
+     * <p>Somebody waits for the result, so it reads no log directory, and unwraps only one stored key of each master key. A failure makes a
+     * full check due, which then reports the cause.
+     */
+    boolean failsNow() {
+        Map<String, Runnable> proofs = new TreeMap<>();
+        BiConsumer<TopicPartition, Wrapped> add =
+                (partition, key) -> proofs.put(key.masterKey(), () -> ring.prove(partition.topic(), key));
+        for (UnifiedLog log : rewrites.logs().allLogs()) {
+            log.encryption().wrappedKey().ifPresent(key -> add.accept(log.topicPartition(), key));
+        }
+        strays.stored().forEach((stray, key) -> add.accept(stray.partition(), key));
+        try {
+            ring.proveMasterKey();
+            proofs.values().forEach(Runnable::run);
+            return problem != null;
+        } catch (KeyUnavailableException e) {
+            LOG.debug("A requested check of the keys has failed", e);
+            requested.set(true);
+            return true;
+        }
     }
 
     /** Checks every five minutes, and at each call after a failure. It may wait for the disk and for Vault. */

@@ -55,17 +55,31 @@ final class RestartHandlers {
     private final FeatureContext broker;
     private final RestartStore store;
     private final BrokerClient brokers;
+    private final KeyChecks keys;
     private final Executor slowWork;
     private final Supplier<Optional<String>> ownProblem;
     /** A check reads all topics, and keeps their partitions in memory. */
     private final Semaphore checks = new Semaphore(MAX_CONCURRENT_CHECKS);
 
+    /**
+     * The means to check master keys at the time of a request.
+     *
+     * @param ownFails checks those of this broker
+     * @param brokers asks the other brokers. It has a longer timeout than the client that finds out whether they respond
+     */
+    record KeyChecks(Supplier<CompletableFuture<Boolean>> ownFails, BrokerClient brokers) {}
+
     /** @param ownProblem see {@link Condition#problem} */
     RestartHandlers(
-            FeatureContext broker, BrokerClient brokers, Executor slowWork, Supplier<Optional<String>> ownProblem) {
+            FeatureContext broker,
+            BrokerClient brokers,
+            KeyChecks keys,
+            Executor slowWork,
+            Supplier<Optional<String>> ownProblem) {
         this.broker = broker;
         this.store = broker.coordination().restartStore();
         this.brokers = brokers;
+        this.keys = keys;
         this.slowWork = slowWork;
         this.ownProblem = ownProblem;
     }
@@ -87,8 +101,8 @@ final class RestartHandlers {
             RequestContext context, DescribeRestartsRequestData request) {
         if (request.onlyCondition()) {
             Permissions.requireCluster(context, AclOperation.CLUSTER_ACTION);
-            Condition own = ownCondition();
-            return CompletableFuture.completedFuture(new DescribeRestartsResponseData()
+            boolean isWanted = request.brokers() != null && request.brokers().contains(broker.brokerId());
+            return ownCondition(isWanted).thenApply(own -> new DescribeRestartsResponseData()
                     .setMinIsr(own.minIsr())
                     .setProblem(own.problem())
                     .setKeyCheckFailed(own.keyCheck() == KeyCheckResult.FAILED));
@@ -112,7 +126,7 @@ final class RestartHandlers {
             throw Errors.REQUEST_TIMED_OUT.exception("Broker " + broker.brokerId() + " is busy with other checks.");
         }
         return stored(store.read(replicas -> replicas.stream().anyMatch(wanted::test)))
-                .thenCompose(cluster -> probe(cluster.brokers().keySet())
+                .thenCompose(cluster -> probe(cluster.brokers().keySet(), wanted)
                         .thenApplyAsync(
                                 conditions -> response(cluster)
                                         .setChecks(new StopChecks(
@@ -125,36 +139,63 @@ final class RestartHandlers {
                 .thenApplyAsync(response -> withoutHiddenTopics(context, response), context::authorizing);
     }
 
-    private Condition ownCondition() {
-        return new Condition(
-                broker.config().minInsyncReplicas(),
-                ownProblem.get().orElse(null),
-                KeyCheckResult.reported(ProblemGauge.FAILED_KEY_CHECK.read(broker.metrics()) > 0));
+    /** @param checksKey whether to check the master keys now. Otherwise the condition has the result of the last periodic check */
+    private CompletableFuture<Condition> ownCondition(boolean checksKey) {
+        CompletableFuture<Boolean> keyFails = checksKey
+                ? keys.ownFails().get()
+                : CompletableFuture.completedFuture(ProblemGauge.FAILED_KEY_CHECK.read(broker.metrics()) > 0);
+        return keyFails.thenApply(fails -> new Condition(
+                broker.config().minInsyncReplicas(), ownProblem.get().orElse(null), KeyCheckResult.reported(fails)));
     }
 
-    /** Returns the condition of each broker that responds. A dead one stays registered until its session expires. */
-    private CompletableFuture<Map<Integer, Condition>> probe(Set<Integer> ids) {
-        Condition own = ownCondition();
-        Map<Integer, Condition> conditions = new ConcurrentHashMap<>(Map.of(broker.brokerId(), own));
+    /**
+     * Returns the condition of each broker that responds. A dead one stays registered until its session expires.
+     *
+     * @param wanted the brokers that may be stopped next, and so check their master keys
+     */
+    private CompletableFuture<Map<Integer, Condition>> probe(Set<Integer> ids, IntPredicate wanted) {
+        int self = broker.brokerId();
+        Map<Integer, Condition> conditions = new ConcurrentHashMap<>();
         return Futures.allSettled(ids.stream()
-                        .filter(id -> id != broker.brokerId())
-                        .map(id -> conditionOf(id, own.minIsr()).thenAccept(condition -> conditions.put(id, condition)))
+                        .filter(id -> id != self)
+                        .map(id ->
+                                conditionOf(id, wanted.test(id)).thenAccept(condition -> conditions.put(id, condition)))
                         .toList())
-                .thenApply(nothing -> conditions);
+                .thenCombine(ownCondition(wanted.test(self)), (nothing, own) -> {
+                    conditions.put(self, own);
+                    return conditions;
+                });
     }
 
     /** Apache's brokers load their logs before they register. They report only the setting. */
-    private CompletableFuture<Condition> conditionOf(int id, int ownMinIsr) {
+    private CompletableFuture<Condition> conditionOf(int id, boolean checksKey) {
+        int ownMinIsr = broker.config().minInsyncReplicas();
         return PrivateApis.<DescribeRestartsResponseData>sendRequest(
                         brokers, id, new DescribeRestartsRequestData().setOnlyCondition(true))
-                .thenCompose(ours -> ours.isPresent()
-                        ? CompletableFuture.completedFuture(condition(ours.get(), ownMinIsr))
-                        : brokers.send(
+                .thenCompose(ours -> {
+                    if (ours.isEmpty()) {
+                        return brokers.send(
                                 id,
                                 minIsrRequest(id),
                                 1,
                                 (DescribeConfigsResponseData response) ->
-                                        new Condition(minIsr(response, ownMinIsr), null, KeyCheckResult.PASSED)));
+                                        new Condition(minIsr(response, ownMinIsr), null, KeyCheckResult.PASSED));
+                    }
+                    Condition condition = condition(ours.get(), ownMinIsr);
+                    return checksKey && condition.keyCheck() == KeyCheckResult.PASSED
+                            ? afterKeyCheck(id, condition.minIsr())
+                            : CompletableFuture.completedFuture(condition);
+                });
+    }
+
+    /** Lets a broker that responds check its master keys. It is a second request, so that a slow Vault does not look like a dead broker. */
+    private CompletableFuture<Condition> afterKeyCheck(int id, int minIsr) {
+        var request = new DescribeRestartsRequestData().setOnlyCondition(true).setBrokers(List.of(id));
+        return keys.brokers()
+                .<DescribeRestartsResponseData>sendInVersion(id, request, (short) 0)
+                .handle((response, thrown) -> thrown == null
+                        ? condition(response, minIsr)
+                        : new Condition(minIsr, "does not finish its key check", KeyCheckResult.UNKNOWN));
     }
 
     private static Condition condition(DescribeRestartsResponseData response, int ownMinIsr) {

@@ -296,6 +296,30 @@ class MasterKeyInUseTest {
         assertCheck(false);
     }
 
+    /** An interrupted rotation has left one log with the first key, and the second key is in use. */
+    @ParameterizedTest
+    @ValueSource(strings = {"test:1", "test:2"})
+    void shouldNoticeALostKeyWhenAsked(String lost) throws IOException {
+        // Given
+        UnifiedLog first = create("first");
+        UnifiedLog second = create("second");
+        logs.master.rotate();
+        encryption.rotate();
+        first.encryption().updateKey();
+        second.encryption().updateKey();
+        restart();
+        work();
+        assertFalse(encryption.keyCheckFailsNow());
+
+        // When
+        logs.master.versions.remove(lost);
+
+        // Then the status shows the cause too, without a wait for the periodic check
+        assertTrue(encryption.keyCheckFailsNow());
+        work();
+        assertCheck(true);
+    }
+
     private void restoreFromBeforeARotation() throws IOException {
         String backup = Files.readString(keyFile());
         rotateToANewKey();

@@ -1,6 +1,7 @@
 package io.barnabas.feature.restart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
@@ -59,6 +60,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -78,7 +80,11 @@ class RestartHandlersTest {
     /** The responses of the other Barnabas brokers. The remaining brokers are Apache's. */
     private final Map<Integer, DescribeRestartsResponseData> ours = new HashMap<>();
 
+    /** The responses of other Barnabas brokers that are asked to check their keys, if these differ. Null stands for a timeout. */
+    private final Map<Integer, DescribeRestartsResponseData> afterKeyCheck = new HashMap<>();
+
     private final List<RequestHandler<?>> handlers;
+    private boolean isOwnKeyLost;
     private Optional<String> ownProblem = Optional.empty();
     private Optional<String> connectionProblem = Optional.empty();
 
@@ -105,7 +111,10 @@ class RestartHandlersTest {
                 time,
                 null,
                 metrics);
-        handlers = new RestartHandlers(context, context.brokerClient("test"), Runnable::run, () -> ownProblem).all();
+        var keys = new RestartHandlers.KeyChecks(
+                () -> CompletableFuture.completedFuture(isOwnKeyLost), context.brokerClient("keys"));
+        handlers =
+                new RestartHandlers(context, context.brokerClient("test"), keys, Runnable::run, () -> ownProblem).all();
     }
 
     private final class Link implements BrokerLink {
@@ -130,8 +139,14 @@ class RestartHandlersTest {
                     versions.apiKeys().add(new ApiVersion().setApiKey(ApiKeys.DESCRIBE_RESTARTS.id));
                 }
                 handler.onResponse(versions, () -> {});
-            } else if (request instanceof DescribeRestartsRequestData) {
-                handler.onResponse(ours.get(id), () -> {});
+            } else if (request instanceof DescribeRestartsRequestData asked) {
+                var response =
+                        asked.brokers().contains(id) ? afterKeyCheck.getOrDefault(id, ours.get(id)) : ours.get(id);
+                if (response == null) {
+                    handler.onFailure(new LinkException(LinkException.Cause.TIMED_OUT, "slow"));
+                } else {
+                    handler.onResponse(response, () -> {});
+                }
             } else {
                 var setting = new DescribeConfigsResourceResult()
                         .setValue(responding.get(id).toString());
@@ -268,6 +283,7 @@ class RestartHandlersTest {
     void shouldNotLetABrokerStopWhoseKeysMayBeOnlyInItsMemory() {
         // Given: broker 1, which does the check, and broker 3 have lost the master key
         topic("t", ALL, 1, 2, 3);
+        isOwnKeyLost = true;
         metrics.gauge(ProblemGauge.FAILED_KEY_CHECK.metricName(), () -> 1);
         ours.put(3, condition(new FakeContext(ApiKeys.DESCRIBE_RESTARTS, 0)).response());
 
@@ -276,6 +292,29 @@ class RestartHandlersTest {
                 + " unreadable. Repair the key first: kafka-encryption.sh --status shows the cause.";
         assertNotYet(1, reason);
         assertNotYet(3, reason);
+        assertYes(2);
+    }
+
+    @Test
+    void shouldCheckTheKeyOfTheBrokerThatIsToStop() {
+        // Given: brokers 1 and 3 have lost the master key since their last periodic checks
+        topic("t", ALL, 1, 2, 3);
+        isOwnKeyLost = true;
+        ours.put(3, condition(new FakeContext(ApiKeys.DESCRIBE_RESTARTS, 0)).response());
+        var request = new DescribeRestartsRequestData().setOnlyCondition(true).setBrokers(List.of(1));
+        afterKeyCheck.put(
+                3,
+                new FakeContext(ApiKeys.DESCRIBE_RESTARTS, 0)
+                        .handledBy(handlers.get(0), request)
+                        .response());
+
+        // Then
+        assertTrue(check(1).keyCheckFailed());
+        assertTrue(check(3).keyCheckFailed());
+
+        // When the check hangs
+        afterKeyCheck.put(3, null);
+        assertTrue(check(3).keyCheckUnknown());
         assertYes(2);
     }
 

@@ -40,6 +40,11 @@ public final class LogEncryption {
         return key == null ? "" : key.wrapped().masterKey();
     }
 
+    /** The log's key as it is stored; empty if it has none. Thread-safe. */
+    public Optional<Wrapped> wrappedKey() {
+        return Optional.ofNullable(local.key()).map(TopicKey::wrapped);
+    }
+
     /** Whether a rotation has not reached the log yet. Thread-safe. */
     public boolean isRotationDue() {
         TopicKey key = local.key();
