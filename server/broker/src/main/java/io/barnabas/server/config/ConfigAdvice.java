@@ -67,7 +67,9 @@ final class ConfigAdvice {
             }
         }
         messageFormat(config, warnings);
-        config.listeners().listeners().forEach(listener -> uncheckedClaims(config, listener, warnings));
+        for (String listener : listenersWithout(AUDIENCE, config)) {
+            warnings.add("Listener " + listener + " accepts OAuth tokens that name no audience. Set " + AUDIENCE + ".");
+        }
         config.listeners().listeners().forEach(listener -> missingKeyStore(config, listener, warnings));
         if (!withoutEffect.isEmpty()) {
             warnings.add("Configurations of features this release does not have are ignored: "
@@ -139,24 +141,26 @@ final class ConfigAdvice {
         }
     }
 
-    /** Warns of the claims that the built-in validator of OAuth tokens checks only on request (CVE-2026-110952). */
-    private static void uncheckedClaims(KafkaConfig config, Listener listener, List<String> warnings) {
-        ListenerSettings settings = new ListenerSettings(config, listener.name());
-        Function<String, Object> oauth =
-                key -> settings.get("OAUTHBEARER", BrokerConfigDef.DEF.key(key).orElseThrow());
-        if (!listener.securityProtocol().usesSasl()
-                || !settings.get(SaslConfigs.SASL_ENABLED_MECHANISMS).contains("OAUTHBEARER")
-                || oauth.apply("sasl.oauthbearer.jwks.endpoint.url") == null
-                || PluginSetting.isPlugin((String) oauth.apply(PluginSetting.Kind.SERVER_CALLBACK_HANDLER.key()))) {
-            return;
+    /** The listeners that check OAuth tokens with the built-in validator, but lack this setting of an expected claim (CVE-2026-110952). */
+    private static List<String> listenersWithout(String claimKey, KafkaConfig config) {
+        List<String> names = new ArrayList<>();
+        for (Listener listener : config.listeners().listeners()) {
+            ListenerSettings settings = new ListenerSettings(config, listener.name());
+            Function<String, Object> oauth = key ->
+                    settings.get("OAUTHBEARER", BrokerConfigDef.DEF.key(key).orElseThrow());
+            if (listener.securityProtocol().usesSasl()
+                    && settings.get(SaslConfigs.SASL_ENABLED_MECHANISMS).contains("OAUTHBEARER")
+                    && oauth.apply("sasl.oauthbearer.jwks.endpoint.url") != null
+                    && !PluginSetting.isPlugin((String) oauth.apply(PluginSetting.Kind.SERVER_CALLBACK_HANDLER.key()))
+                    && isEmpty(oauth.apply(claimKey))) {
+                names.add(listener.name());
+            }
         }
-        String accepts = "Listener " + listener.name() + " accepts OAuth tokens ";
-        if (oauth.apply(ISSUER) == null) {
-            warnings.add(accepts + "of every issuer that shares the provider's keys. Set " + ISSUER + ".");
-        }
-        if (!(oauth.apply(AUDIENCE) instanceof List<?> audiences) || audiences.isEmpty()) {
-            warnings.add(accepts + "that name no audience. Set " + AUDIENCE + ".");
-        }
+        return names;
+    }
+
+    private static boolean isEmpty(Object value) {
+        return value == null || value.equals("") || value.equals(List.of());
     }
 
     /**
@@ -177,6 +181,14 @@ final class ConfigAdvice {
                 AuthorizerConfig.separateZooKeeper(config);
             } catch (ConfigException e) {
                 refusals.add(e.explanation());
+            }
+        }
+        for (String listener : listenersWithout(ISSUER, config)) {
+            if (!new ListenerSettings(config, listener).allowsAnyIssuer()) {
+                refusals.add("Listener " + listener + " would accept OAuth tokens of every issuer that shares the"
+                        + " provider's keys, such as another tenant. Set " + ISSUER
+                        + " to the claim iss of your tokens."
+                        + " If they have several issuers or none, set " + BarnabasConfigs.ALLOW_ANY_ISSUER + "=true.");
             }
         }
         plugins.forEach(plugin -> plugin(plugin, refusals));

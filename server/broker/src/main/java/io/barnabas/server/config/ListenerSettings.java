@@ -52,6 +52,11 @@ public final class ListenerSettings {
         return config.get(BarnabasConfigs.ALLOW_UNSIGNED_TOKENS);
     }
 
+    /** Whether OAUTHBEARER may be used without an expected issuer. */
+    boolean allowsAnyIssuer() {
+        return config.get(BarnabasConfigs.ALLOW_ANY_ISSUER);
+    }
+
     /** All {@code ssl.*} settings, by their names without a prefix. */
     public Map<String, Object> tls() {
         return startingWith("ssl.", this::get);

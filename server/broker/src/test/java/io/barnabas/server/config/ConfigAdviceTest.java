@@ -13,20 +13,37 @@ class ConfigAdviceTest {
     private static final String OAUTH = "listeners=PLAINTEXT://:9092,SASL_SSL://:9093;ssl.keystore.location=broker.jks;"
             + "sasl.enabled.mechanisms=OAUTHBEARER;sasl.oauthbearer.jwks.endpoint.url=https://provider/keys;";
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sasl.oauthbearer.expected.audience=kafka",
+                "sasl.oauthbearer.expected.issuer= ",
+                "listener.name.plaintext.sasl.oauthbearer.expected.issuer=me",
+                "listener.name.sasl_ssl.oauthbearer.sasl.server.callback.handler.class="
+                        + "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
+            })
+    void shouldRefuseAListenerThatAcceptsTokensOfAnyIssuer(String settings) {
+        assertEquals(
+                List.of("Listener SASL_SSL would accept OAuth tokens of every issuer that shares the provider's keys,"
+                        + " such as another tenant. Set sasl.oauthbearer.expected.issuer to the claim iss of your"
+                        + " tokens. If they have several issuers or none, set"
+                        + " barnabas.sasl.oauthbearer.allow.any.issuer=true."),
+                config(OAUTH + settings).refusals());
+        assertEquals(
+                List.of(),
+                config(OAUTH + "barnabas.sasl.oauthbearer.allow.any.issuer=true;" + settings)
+                        .refusals());
+    }
+
     @Test
-    void shouldWarnOfAnUncheckedIssuerOrAudienceButStart() {
-        KafkaConfig anyIssuer = config(OAUTH + "sasl.oauthbearer.expected.audience=kafka");
+    void shouldWarnOfAnUncheckedAudienceButStart() {
         KafkaConfig noAudience = config(OAUTH + "sasl.oauthbearer.expected.issuer=me");
 
-        assertEquals(
-                List.of("Listener SASL_SSL accepts OAuth tokens of every issuer that shares the provider's keys."
-                        + " Set sasl.oauthbearer.expected.issuer."),
-                anyIssuer.warnings());
         assertEquals(
                 List.of("Listener SASL_SSL accepts OAuth tokens that name no audience."
                         + " Set sasl.oauthbearer.expected.audience."),
                 noAudience.warnings());
-        assertEquals(List.of(), config(OAUTH).refusals());
+        assertEquals(List.of(), noAudience.refusals());
     }
 
     @ParameterizedTest
@@ -40,6 +57,7 @@ class ConfigAdviceTest {
             })
     void shouldNotWarnOfTokensThatAreCheckedOrNotAccepted(String settings) {
         assertEquals(List.of(), config(OAUTH + settings).warnings());
+        assertTrue(config(OAUTH + settings).refusals().stream().noneMatch(refusal -> refusal.contains("issuer")));
     }
 
     @Test

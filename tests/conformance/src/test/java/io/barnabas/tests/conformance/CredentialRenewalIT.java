@@ -84,6 +84,7 @@ class CredentialRenewalIT {
                         "sasl.mechanism.inter.broker.protocol=OAUTHBEARER",
                         "sasl.oauthbearer.jwks.endpoint.url=" + keys.toUri(),
                         "sasl.oauthbearer.expected.audience=kafka",
+                        "sasl.oauthbearer.expected.issuer=" + TokenIssuer.NAME,
                         own + "sasl.server.callback.handler.class=" + OAUTH + "OAuthBearerValidatorCallbackHandler",
                         "sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:"
                                 + provider.getAddress().getPort(),

@@ -145,6 +145,7 @@ final class SecuredListeners implements AutoCloseable {
                 "sasl.enabled.mechanisms=" + String.join(",", MECHANISMS),
                 "sasl.oauthbearer.jwks.endpoint.url=" + keySet.toUri(),
                 "sasl.oauthbearer.expected.audience=kafka",
+                "sasl.oauthbearer.expected.issuer=" + TokenIssuer.NAME,
                 "sasl.kerberos.service.name=kafka",
                 "sasl.kerberos.principal.to.local.rules=RULE:[1:$1]",
                 "authorizer.class.name=kafka.security.authorizer.AclAuthorizer",

@@ -14,6 +14,9 @@ import java.util.Base64;
 
 /** An identity provider: it signs tokens for OAUTHBEARER and publishes its key. */
 final class TokenIssuer {
+    /** The claim {@code iss} of its tokens. */
+    static final String NAME = "provider";
+
     private static final Duration LIFETIME = Duration.ofHours(1);
 
     private final KeyPair keys;
@@ -39,8 +42,8 @@ final class TokenIssuer {
 
     String token(String user, String audience, Instant issued, Instant expires) throws GeneralSecurityException {
         String content = text("{\"alg\":\"RS256\",\"kid\":\"key\"}") + "."
-                + text("{\"sub\":\"" + user + "\",\"aud\":\"" + audience + "\",\"iat\":" + issued.getEpochSecond()
-                        + ",\"exp\":" + expires.getEpochSecond() + "}");
+                + text("{\"iss\":\"" + NAME + "\",\"sub\":\"" + user + "\",\"aud\":\"" + audience + "\",\"iat\":"
+                        + issued.getEpochSecond() + ",\"exp\":" + expires.getEpochSecond() + "}");
         Signature signature = Signature.getInstance("SHA256withRSA");
         signature.initSign(keys.getPrivate());
         signature.update(content.getBytes(StandardCharsets.US_ASCII));

@@ -25,6 +25,11 @@ public final class BarnabasConfigs {
             false,
             LOW,
             "Accept OAUTHBEARER tokens without a signature. For tests: everybody can log in as any user.");
+    public static final ConfigKey<Boolean> ALLOW_ANY_ISSUER = bool(
+            "barnabas.sasl.oauthbearer.allow.any.issuer",
+            false,
+            LOW,
+            "Start without sasl.oauthbearer.expected.issuer, and accept tokens of every issuer that uses the provider's keys.");
     public static final ConfigKey<Boolean> FAILURE_DETECTION_ENABLE = bool(
             "barnabas.failure.detection.enable",
             true,
@@ -201,6 +206,7 @@ public final class BarnabasConfigs {
 
     private static final List<ConfigKey<?>> KEYS = List.of(
             ALLOW_UNSIGNED_TOKENS,
+            ALLOW_ANY_ISSUER,
             FAILURE_DETECTION_ENABLE,
             FAILURE_DETECTION_PROBES,
             FAILURE_DETECTION_PROBE_INTERVAL_MS,
