@@ -168,7 +168,13 @@ public final class Broker {
         });
         this.localBroker = new LocalBroker(replicaManager, executors.stateChanges());
         FeatureContext context = featureContext();
-        this.features = BrokerFeatures.of(context, ports.storage(), ports.auditor(), ports.certificates());
+        this.features = BrokerFeatures.of(
+                context,
+                ports.storage(),
+                ports.authorizer(),
+                ports.plugins().host(),
+                ports.auditor(),
+                ports.certificates());
         ClientQuotas limits = clientLimits();
         this.clientQuotas = new StoredClientQuotas(ports.coordination().configStore(), limits, executors.scheduler());
         this.services = services(context);

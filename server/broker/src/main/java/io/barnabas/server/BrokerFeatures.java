@@ -15,6 +15,7 @@ import io.barnabas.feature.restart.RestartFeature;
 import io.barnabas.feature.share.ShareDeliveryFeature;
 import io.barnabas.feature.share.ShareGroupFeature;
 import io.barnabas.feature.share.ShareStateFeature;
+import io.barnabas.feature.share.deadletter.DeadLetterSources;
 import io.barnabas.feature.tier.BuiltInStoreFeature;
 import io.barnabas.feature.tier.TierFeature;
 import io.barnabas.feature.token.TokenFeature;
@@ -27,6 +28,8 @@ import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.discovery.FindCoordinatorHandler;
 import io.barnabas.server.handler.records.ProduceHandler.BrokerProducer;
 import io.barnabas.server.levels.ClusterFeatures;
+import io.barnabas.server.plugin.PluginHost;
+import io.barnabas.server.security.Authorizer;
 import io.barnabas.storage.tier.MetadataRecords;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,6 +61,8 @@ public final class BrokerFeatures {
     public static BrokerFeatures of(
             FeatureContext context,
             BrokerPorts.Storage storage,
+            Authorizer authorizer,
+            PluginHost plugins,
             Auditor auditor,
             Supplier<List<WatchedCertificate>> certificates) {
         var levels = new ClusterFeatures(
@@ -69,7 +74,8 @@ public final class BrokerFeatures {
         var groupConfigs =
                 new StoredGroupConfigs(context.config(), context.coordination().configStore());
         var shareStates = new ShareStateFeature(context);
-        var shareDelivery = new ShareDeliveryFeature(context, levels, groupConfigs, shareStates.store());
+        var shareDelivery = new ShareDeliveryFeature(
+                context, levels, groupConfigs, shareStates.store(), new DeadLetterSources(authorizer, plugins));
         var groups = new GroupFeature(context, levels, groupConfigs, shareStates.store());
         var shareGroups = new ShareGroupFeature(context, levels, groups.coordinator(), shareStates.store());
         var transactions = new TransactionFeature(context, groups.coordinator(), levels::levels);

@@ -8,6 +8,7 @@ import io.barnabas.metadata.Sanitizer;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.levels.ClusterFeature;
 import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.quota.QuotaKey;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,8 +59,11 @@ final class ConfigRecords {
         switch (entity.type()) {
             case ConfigEntity.TOPICS -> addTopic(entity, stored);
             case "brokers" -> addBroker(entity, stored);
-            case ConfigEntity.GROUPS ->
-                add(MetadataRecords.GROUP_RESOURCE, Sanitizer.desanitize(entity.name()), stored);
+            case ConfigEntity.GROUPS -> {
+                Map<String, String> values = new TreeMap<>(stored);
+                values.remove(DeadLetterConfigs.GRANT);
+                add(MetadataRecords.GROUP_RESOURCE, Sanitizer.desanitize(entity.name()), values);
+            }
             case "users", "clients", "ips" -> stored.keySet().forEach(name -> addOfClient(entity, name, stored));
             case ConfigEntity.FEATURES -> addFeatures(FeatureLevels.decode(stored));
             default -> plan.lose("Settings of an unknown type", entity.path());

@@ -2,6 +2,7 @@ package io.barnabas.feature.share;
 
 import io.barnabas.feature.Feature;
 import io.barnabas.feature.FeatureContext;
+import io.barnabas.feature.share.deadletter.DeadLetterSources;
 import io.barnabas.feature.share.deadletter.DeadLetterTopics;
 import io.barnabas.feature.share.deadletter.DeadLetterWriter;
 import io.barnabas.feature.share.delivery.DeliveryMetrics;
@@ -30,13 +31,18 @@ public final class ShareDeliveryFeature implements Feature {
     private final DeliveryRequests requests;
 
     public ShareDeliveryFeature(
-            FeatureContext context, ClusterFeatures levels, StoredGroupConfigs groupConfigs, ShareStateStore states) {
+            FeatureContext context,
+            ClusterFeatures levels,
+            StoredGroupConfigs groupConfigs,
+            ShareStateStore states,
+            DeadLetterSources sources) {
         BrokerExecutors executors = context.executors();
         MetadataCache metadataCache = context.metadataCache();
         deadLetterTopics = new DeadLetterTopics(
                 context.currentConfig(), metadataCache, context.coordination().configStore());
         deadLetters = new DeadLetterWriter(
                 deadLetterTopics,
+                sources,
                 groupConfigs,
                 levels::levels,
                 metadataCache,

@@ -15,9 +15,11 @@ final class GroupConfig {
             GroupConfigKey.SHARE_SESSION_TIMEOUT_MS);
 
     private final KafkaConfig broker;
+    private final Map<String, String> stored;
     private final Map<GroupConfigKey<?>, Object> overrides = new HashMap<>();
 
-    private GroupConfig(KafkaConfig broker) {
+    private GroupConfig(KafkaConfig broker, Map<String, String> stored) {
+        this.stored = stored;
         this.broker = broker;
     }
 
@@ -28,7 +30,7 @@ final class GroupConfig {
      * @param onIgnored gets the reason for each override that cannot be used
      */
     static GroupConfig of(KafkaConfig broker, Map<String, String> stored, Consumer<String> onIgnored) {
-        GroupConfig group = new GroupConfig(broker);
+        GroupConfig group = new GroupConfig(broker, stored);
         for (GroupConfigKey<?> key : GroupConfigKey.ALL) {
             if (stored.containsKey(key.name())) {
                 group.read(key, stored.get(key.name()), onIgnored);
@@ -50,6 +52,10 @@ final class GroupConfig {
         } catch (ConfigException e) {
             onIgnored.accept(e.getMessage());
         }
+    }
+
+    Map<String, String> stored() {
+        return stored;
     }
 
     <T> T get(GroupConfigKey<T> key) {

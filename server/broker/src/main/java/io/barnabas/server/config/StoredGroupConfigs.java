@@ -61,6 +61,12 @@ public final class StoredGroupConfigs implements ConfigChangeListener {
         return group == null ? key.defaultIn(config) : group.get(key);
     }
 
+    /** Returns the group's overrides as they are stored, for values that must be from the same change. */
+    public Map<String, String> stored(String groupId) {
+        GroupConfig group = groups.get(groupId);
+        return group == null ? Map.of() : group.stored();
+    }
+
     /** The groups that have overrides, in alphabetical order. They need not exist. */
     public List<String> groupIds() {
         return groups.keySet().stream().sorted().toList();

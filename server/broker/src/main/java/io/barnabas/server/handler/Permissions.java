@@ -19,7 +19,7 @@ public final class Permissions {
     /** The client id of a broker's own ListOffsets. Brokers of other builds expect this text. See {@link #isBroker}. */
     public static final String BROKER_LIST_OFFSETS_ID = "share-group-lag";
 
-    /** The client id of a broker's own Produce requests. */
+    /** The client id of a broker's own requests for dead letters: Produce and DescribeShareGroupOffsets. */
     public static final String BROKER_PRODUCE_ID = "share-group-dead-letters";
 
     /** The client id with which a broker reads and writes {@code __remote_log_metadata}. */

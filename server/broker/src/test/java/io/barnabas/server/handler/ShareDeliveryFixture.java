@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrPartitionState;
 import io.barnabas.common.message.LeaderAndIsrRequestData.LeaderAndIsrTopicState;
@@ -26,6 +28,7 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordinator.common.PartitionId;
 import io.barnabas.feature.group.rules.modern.ShareKey;
+import io.barnabas.feature.share.deadletter.DeadLetterSources;
 import io.barnabas.feature.share.deadletter.DeadLetterTopics;
 import io.barnabas.feature.share.deadletter.DeadLetterWriter;
 import io.barnabas.feature.share.delivery.DeliveryMetrics;
@@ -42,6 +45,8 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.ResponseHandler;
+import io.barnabas.server.security.AuthorizableRequest;
+import io.barnabas.server.security.Authorizer;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -84,7 +89,7 @@ abstract class ShareDeliveryFixture {
 
     record HeldWrite(ShareState change, CompletableFuture<Void> outcome) {}
 
-    private final class LinkToHandlers implements BrokerLink {
+    final class LinkToHandlers implements BrokerLink {
         private final String clientId;
 
         LinkToHandlers(String clientId) {
@@ -98,7 +103,7 @@ abstract class ShareDeliveryFixture {
 
         @Override
         public void send(ApiMessage request, short version, int timeoutMs, ResponseHandler handler) {
-            FakeContext context = new FakeContext(ApiKeys.PRODUCE, version) {
+            FakeContext context = new FakeContext(ApiKeys.forId(request.apiKey()), version) {
                 @Override
                 public void respond(ApiMessage response) {
                     handler.onResponse(response, deadLetterWrites::incrementAndGet);
@@ -106,11 +111,27 @@ abstract class ShareDeliveryFixture {
             };
             context.clientId(clientId)
                     .authorizedBy(new NamedClient(brokerPermissions))
-                    .handledBy(broker.handlers.forId(ApiKeys.PRODUCE.id), request);
+                    .handledBy(broker.handlers.forId(request.apiKey()), request);
         }
 
         @Override
         public void close() {}
+    }
+
+    /** The ACLs by which the writer of dead letters decides. */
+    private static final class OnlyBobReads implements Authorizer {
+        @Override
+        public boolean authorize(
+                AuthorizableRequest request, AclOperation operation, ResourceType type, String name, Audit audit) {
+            return operation == AclOperation.READ
+                    && name.equals("t")
+                    && request.principal().name().equals("CN=Bob B");
+        }
+
+        @Override
+        public boolean authorizeByResourceType(AuthorizableRequest request, AclOperation operation, ResourceType type) {
+            return false;
+        }
     }
 
     @BeforeEach
@@ -140,6 +161,7 @@ abstract class ShareDeliveryFixture {
                         () -> KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181")),
                         broker.metadataCache,
                         broker.cluster),
+                new DeadLetterSources(new OnlyBobReads(), null),
                 broker.groupConfigs,
                 broker.levels::levels,
                 broker.metadataCache,

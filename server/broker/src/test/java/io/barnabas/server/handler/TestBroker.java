@@ -189,7 +189,7 @@ public final class TestBroker implements AutoCloseable {
                 Time.SYSTEM,
                 Uuid::randomUuid,
                 new Metrics());
-        features = BrokerFeatures.of(context, storage(), Auditor.NONE, List::of);
+        features = BrokerFeatures.of(context, storage(), Authorizer.ALLOW_ALL, null, Auditor.NONE, List::of);
         groupCoordinator = features.get(GroupFeature.class).coordinator();
         levels = features.get(CoreFeatures.Levels.class).levels();
         groupConfigs = features.get(CoreFeatures.GroupSettings.class).configs();

@@ -64,11 +64,11 @@ public final class DeadLetterTopics implements ConfigCheck {
     @Override
     public CompletableFuture<Void> check(
             ConfigEntity group, Map<String, String> before, Map<String, String> overrides) {
-        String topic = overrides.getOrDefault(DeadLetterConfigs.TOPIC_NAME, "").trim();
+        String topic = nameIn(overrides);
         if (topic.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        boolean copiesRecords = isTrue(overrides.get(DeadLetterConfigs.COPY_RECORD));
+        boolean copiesRecords = copiesRecords(overrides);
         return store.read(ConfigEntity.features())
                 .thenCompose(levels -> resolve(topic, copiesRecords, FeatureLevels.decode(levels)))
                 .thenAccept(target -> {});
@@ -133,6 +133,15 @@ public final class DeadLetterTopics implements ConfigCheck {
             }
             return isTrue(overrides.get(DeadLetterConfigs.GROUP_ENABLE));
         });
+    }
+
+    /** The dead-letter topic in a group's settings; empty if it has none. */
+    static String nameIn(Map<String, String> ofGroup) {
+        return ofGroup.getOrDefault(DeadLetterConfigs.TOPIC_NAME, "").trim();
+    }
+
+    static boolean copiesRecords(Map<String, String> ofGroup) {
+        return isTrue(ofGroup.get(DeadLetterConfigs.COPY_RECORD));
     }
 
     private LogConfig logConfig(Map<String, String> overrides) {

@@ -14,7 +14,6 @@ import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.partition.Partition;
-import io.barnabas.server.config.GroupConfigKey;
 import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.levels.FeatureLevels;
@@ -39,6 +38,7 @@ public final class DeadLetterWriter implements AutoCloseable {
     private static final int LANES = 8;
 
     private final DeadLetterTopics topics;
+    private final DeadLetterSources sources;
     private final StoredGroupConfigs groupConfigs;
     private final Supplier<FeatureLevels> levels;
     private final MetadataCache metadata;
@@ -58,6 +58,7 @@ public final class DeadLetterWriter implements AutoCloseable {
      */
     public DeadLetterWriter(
             DeadLetterTopics topics,
+            DeadLetterSources sources,
             StoredGroupConfigs groupConfigs,
             Supplier<FeatureLevels> levels,
             MetadataCache metadata,
@@ -66,6 +67,7 @@ public final class DeadLetterWriter implements AutoCloseable {
             Executor background,
             Time time) {
         this.topics = topics;
+        this.sources = sources;
         this.groupConfigs = groupConfigs;
         this.levels = levels;
         this.metadata = metadata;
@@ -76,28 +78,32 @@ public final class DeadLetterWriter implements AutoCloseable {
 
     /**
      * Makes one attempt to write the dead letters of the first records of a list. It does not block. The future fails with INVALID_CONFIG
-     * if the topic is unusable, and with the cause if the read or the write fails.
+     * if the topic is unusable, and with the cause if the read or the write fails or is not allowed.
      *
      * @param records the records in ascending order
      * @return the number of records that may be archived. That is all of them if the group has no dead-letter topic any more
      */
     public synchronized CompletableFuture<Integer> write(
             String groupId, Partition source, List<PendingDeadLetter> records) {
-        String topic = groupConfigs.get(groupId, GroupConfigKey.DEAD_LETTER_TOPIC_NAME);
+        // Read once, so that a topic is never combined with the grant of another client.
+        Map<String, String> settings = groupConfigs.stored(groupId);
+        String topic = DeadLetterTopics.nameIn(settings);
         if (topic.isEmpty()) {
             return CompletableFuture.completedFuture(records.size());
         }
         int lane = Math.floorMod(topic.hashCode(), LANES);
         CompletableFuture<Integer> written = lanes.getOrDefault(lane, CompletableFuture.completedFuture(null))
-                .handle((result, failure) -> topic)
-                .thenComposeAsync(name -> write(groupId, source, records, name), background);
+                .handle((result, failure) -> settings)
+                .thenComposeAsync(stored -> write(groupId, source, records, stored), background);
         lanes.put(lane, written);
         return written;
     }
 
     private CompletableFuture<Integer> write(
-            String groupId, Partition source, List<PendingDeadLetter> records, String topic) {
-        return topics.resolve(topic, groupConfigs.get(groupId, GroupConfigKey.DEAD_LETTER_COPY_RECORD), levels.get())
+            String groupId, Partition source, List<PendingDeadLetter> records, Map<String, String> settings) {
+        String topic = DeadLetterTopics.nameIn(settings);
+        return sources.check(source.topicPartition().topic(), settings)
+                .thenCompose(allowed -> topics.resolve(topic, DeadLetterTopics.copiesRecords(settings), levels.get()))
                 .thenCompose(
                         target -> topics.checkSource(source.topicPartition().topic(), target)
                                 .thenApply(mayLoop -> new DeadLetterBatch(

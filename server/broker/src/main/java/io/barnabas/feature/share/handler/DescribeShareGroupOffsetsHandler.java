@@ -49,8 +49,7 @@ record DescribeShareGroupOffsetsHandler(ShareProgress progress, MetadataCache me
         // A group that is named again is answered only once, because its answer can be large.
         Map<String, DescribeShareGroupOffsetsRequestGroup> asked = new LinkedHashMap<>();
         request.groups().forEach(group -> asked.putIfAbsent(group.groupId(), group));
-        Predicate<String> allowed = Permissions.allowed(
-                context, AclOperation.DESCRIBE, ResourceType.GROUP, List.copyOf(asked.keySet()), Function.identity());
+        Predicate<String> allowed = describable(context, ResourceType.GROUP, asked.keySet());
         Map<String, CompletableFuture<Map<TopicPartition, Position>>> reads = new LinkedHashMap<>();
         for (String groupId : asked.keySet()) {
             reads.put(
@@ -88,8 +87,7 @@ record DescribeShareGroupOffsetsHandler(ShareProgress progress, MetadataCache me
         } else {
             asked.topics().forEach(topic -> indexes.apply(topic.topicName()).addAll(topic.partitions()));
         }
-        Predicate<String> visible = Permissions.allowed(
-                context, AclOperation.DESCRIBE, ResourceType.TOPIC, List.copyOf(topics.keySet()), Function.identity());
+        Predicate<String> visible = describable(context, ResourceType.TOPIC, topics.keySet());
         DescribeShareGroupOffsetsResponseGroup group =
                 new DescribeShareGroupOffsetsResponseGroup().setGroupId(asked.groupId());
         topics.forEach((name, partitions) -> {
@@ -106,6 +104,13 @@ record DescribeShareGroupOffsetsHandler(ShareProgress progress, MetadataCache me
             }
         });
         return group;
+    }
+
+    /** A broker asks for a group's topics when a client sets the group's dead-letter topic. */
+    private static Predicate<String> describable(RequestContext context, ResourceType type, Set<String> names) {
+        return Permissions.isBroker(context, Permissions.BROKER_PRODUCE_ID)
+                ? name -> true
+                : Permissions.allowed(context, AclOperation.DESCRIBE, type, List.copyOf(names), Function.identity());
     }
 
     private static DescribeShareGroupOffsetsResponsePartition describe(int index, Position position) {

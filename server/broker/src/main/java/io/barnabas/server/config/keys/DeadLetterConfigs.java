@@ -16,6 +16,9 @@ public final class DeadLetterConfigs {
     /** The group setting that copies a record's key and value into its dead letter. */
     public static final String COPY_RECORD = "errors.deadletterqueue.copy.record.enable";
 
+    /** Stored with a group's settings: who has set its dead-letter topic. It is no setting, and clients can neither see nor set it. */
+    public static final String GRANT = "barnabas.deadletterqueue.grant";
+
     /** The topic setting that lets share groups write dead letters to the topic. */
     public static final String GROUP_ENABLE = "errors.deadletterqueue.group.enable";
 

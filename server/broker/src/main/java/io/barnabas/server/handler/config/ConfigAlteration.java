@@ -95,14 +95,14 @@ public final class ConfigAlteration {
                     ? CompletableFuture.completedFuture(null)
                     : outcomes.get(i - MAX_CONCURRENT_CHANGES);
             outcomes.add(turn.thenCompose(previous -> refusal == Errors.NONE
-                            ? alter(wanted, validateOnly).thenApply(overrides -> Outcome.DONE)
+                            ? alter(context, wanted, validateOnly).thenApply(overrides -> Outcome.DONE)
                             : CompletableFuture.completedFuture(new Outcome(refusal, null)))
                     .exceptionally(failure -> outcome(wanted.name(), failure)));
         }
         return Futures.values(outcomes);
     }
 
-    private CompletableFuture<?> alter(Wanted wanted, boolean validateOnly) {
+    private CompletableFuture<?> alter(RequestContext context, Wanted wanted, boolean validateOnly) {
         ConfigEntity entity = entity(wanted.resourceType(), wanted.name());
         if (entity == null) {
             return CompletableFuture.completedFuture(wanted.change().apply(Map.of()));
@@ -112,7 +112,7 @@ public final class ConfigAlteration {
                 && featureChecks(entity, wanted).isEmpty()) {
             return alterDirectly(entity, wanted.change(), validateOnly);
         }
-        return decideAndWrite(entity, wanted, validateOnly, MAX_ATTEMPTS);
+        return decideAndWrite(context, entity, wanted, validateOnly, MAX_ATTEMPTS);
     }
 
     /**
@@ -185,7 +185,7 @@ public final class ConfigAlteration {
      * for files, ciphers and plugins.
      */
     private CompletableFuture<Void> decideAndWrite(
-            ConfigEntity entity, Wanted wanted, boolean validateOnly, int attempts) {
+            RequestContext context, ConfigEntity entity, Wanted wanted, boolean validateOnly, int attempts) {
         boolean isBroker = isBroker(wanted);
         ConfigPolicy policy = isBroker ? checks.brokerPolicy() : checks.topicPolicy();
         return configStore
@@ -198,9 +198,10 @@ public final class ConfigAlteration {
                             Map<String, String> encrypted = !isBroker || validateOnly
                                     ? changed
                                     : secrets.encrypt(wanted.name(), changed, stored, clear);
-                            CompletableFuture<Void> accepted = policy == null
+                            var decided = authorize(context, entity, wanted, encrypted);
+                            CompletableFuture<Void> accepted = decided.thenCompose(any -> policy == null
                                     ? CompletableFuture.completedFuture(null)
-                                    : policy.check(wanted.resourceType(), wanted.name(), wanted.requested(), changed);
+                                    : policy.check(wanted.resourceType(), wanted.name(), wanted.requested(), changed));
                             for (ConfigCheck check : featureChecks(entity, wanted)) {
                                 accepted = accepted.thenCompose(none -> check.check(entity, clear, changed));
                             }
@@ -210,18 +211,34 @@ public final class ConfigAlteration {
                             for (ConfigCheck check : featureChecks(entity, wanted)) {
                                 accepted = accepted.thenCompose(none -> check.prepare(entity, clear, changed));
                             }
-                            return accepted.thenCompose(none -> write(entity, wanted, stored, encrypted, attempts));
+                            return accepted.thenCompose(none -> decided)
+                                    .thenCompose(
+                                            overrides -> write(context, entity, wanted, stored, overrides, attempts));
                         },
                         slowTasks);
     }
 
+    private CompletableFuture<Map<String, String>> authorize(
+            RequestContext context, ConfigEntity entity, Wanted wanted, Map<String, String> overrides) {
+        CompletableFuture<Map<String, String>> decided = CompletableFuture.completedFuture(overrides);
+        for (ConfigCheck check : featureChecks(entity, wanted)) {
+            decided = decided.thenCompose(after -> check.authorize(context, entity, after));
+        }
+        return decided;
+    }
+
     private CompletableFuture<Void> write(
-            ConfigEntity entity, Wanted wanted, Map<String, String> read, Map<String, String> decided, int attempts) {
+            RequestContext context,
+            ConfigEntity entity,
+            Wanted wanted,
+            Map<String, String> read,
+            Map<String, String> decided,
+            int attempts) {
         return configStore
                 .alter(entity, present -> present.equals(read) ? decided : present)
                 .thenCompose(written -> written.equals(decided)
                         ? CompletableFuture.completedFuture(null)
-                        : decideAndWrite(entity, wanted, false, throwIfLast(entity, attempts)));
+                        : decideAndWrite(context, entity, wanted, false, throwIfLast(entity, attempts)));
     }
 
     /** Called after a concurrent change. Returns how many attempts are left. */
