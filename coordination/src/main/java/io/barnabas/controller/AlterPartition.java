@@ -5,17 +5,14 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.AlterPartitionRequestData;
 import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.LeaderAndIsr;
-import io.barnabas.metadata.LeadershipOffer;
 import io.barnabas.metadata.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 
 /**
  * Decides AlterPartition requests, which change the ISR (KIP-497, KIP-841, KIP-903). A leader proposes an in-sync set, and the controller
@@ -46,7 +43,6 @@ final class AlterPartition {
         }
         List<ControllerRecord> records = new ArrayList<>();
         Set<TopicPartition> changed = new TreeSet<>();
-        Set<TopicPartition> handedOver = new TreeSet<>();
         for (var topic : request.topics()) {
             for (var data : topic.partitions()) {
                 name(topic, version)
@@ -54,11 +50,8 @@ final class AlterPartition {
                         .ifPresent(partition -> {
                             Proposal proposal = proposal(request.brokerId(), partition, data, version);
                             if (verdict(partition, proposal) == Errors.NONE && !sameAlready(partition, proposal)) {
-                                PartitionRegistration next = next(partition, proposal);
-                                records.add(new ControllerRecord.PartitionChanged(partition, next));
-                                if (next.leaderAndIsr().leader() != request.brokerId()) {
-                                    handedOver.add(partition);
-                                }
+                                records.add(
+                                        new ControllerRecord.PartitionChanged(partition, next(partition, proposal)));
                                 changed.add(partition);
                             }
                         });
@@ -71,12 +64,7 @@ final class AlterPartition {
         moving.retainAll(context.partitionsBeingReassigned());
         List<ControllerEvent> followUps =
                 moving.isEmpty() ? List.of() : List.of(new ControllerEvent.ReassignmentsProgressed(moving));
-        return new Decision(
-                records,
-                List.of(
-                        new AffectedBrokers.MetadataChanged(changed),
-                        new AffectedBrokers.LeadershipChanged(handedOver, false)),
-                followUps);
+        return new Decision(records, List.of(new AffectedBrokers.MetadataChanged(changed)), followUps);
     }
 
     /**
@@ -258,27 +246,7 @@ final class AlterPartition {
                 proposal.isr(),
                 proposal.data().leaderRecoveryState(),
                 now.partitionEpoch());
-        return new PartitionRegistration(
-                acceptOffer(partition, proposal, next).orElse(next), context.controllerEpoch());
-    }
-
-    /** Elects a successor from a {@link LeadershipOffer}, if the leader is still cut off. Those that cannot reach it leave the ISR. */
-    private Optional<LeaderAndIsr> acceptOffer(TopicPartition partition, Proposal proposal, LeaderAndIsr state) {
-        BrokenLinks links = context.links();
-        if (!links.isCutOff(state.leader())) {
-            return Optional.empty();
-        }
-        List<Integer> replicas = context.replicas(partition);
-        IntPredicate maySucceed =
-                replica -> LeadershipOffer.names(proposal.data().unknownTaggedFields(), replica)
-                        && context.canLead(replica, partition)
-                        && !context.isDamaged(replica, partition);
-        return Election.offline(context.electionOrder(replicas, partition), state.isr(), maySucceed)
-                .map(leader -> state.newLeaderAndIsr(
-                        leader,
-                        context.online(state.isr(), partition).stream()
-                                .filter(replica -> !links.isSilent(replica, leader))
-                                .toList()));
+        return new PartitionRegistration(next, context.controllerEpoch());
     }
 
     private static List<Integer> isr(AlterPartitionRequestData.PartitionData data, short version) {

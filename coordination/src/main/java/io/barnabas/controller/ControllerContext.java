@@ -2,7 +2,6 @@ package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
-import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.metadata.MetadataImage;
@@ -58,7 +57,6 @@ public final class ControllerContext {
     private final Map<TopicPartition, List<Integer>> legacyReassignments = new TreeMap<>();
 
     private Set<Integer> demoted = Set.of();
-    private BrokenLinks links = BrokenLinks.NONE;
     private int controllerEpoch;
     private boolean complete;
 
@@ -98,10 +96,6 @@ public final class ControllerContext {
     void shutDown(int brokerId) {
         shuttingDown.add(brokerId);
         staying.remove(brokerId);
-    }
-
-    void setLinks(BrokenLinks broken) {
-        links = broken;
     }
 
     void setDemoted(Set<Integer> brokers) {
@@ -291,22 +285,12 @@ public final class ControllerContext {
         return damaged.getOrDefault(replica, Set.of()).contains(partition);
     }
 
-    BrokenLinks links() {
-        return links;
-    }
-
-    /** The number of the partition's replicas that could not fetch from this one. */
-    long cutsTowards(int replica, TopicPartition partition) {
-        return links.cutsTowards(replica, replicas(partition));
-    }
-
-    /** The order in which elections try these replicas: their own, then demoted ones, those that others cannot reach, and damaged ones. */
+    /** The order in which elections try these replicas: their own, then demoted ones, then damaged ones. */
     List<Integer> electionOrder(List<Integer> replicas, TopicPartition partition) {
-        return demoted.isEmpty() && damaged.isEmpty() && links.cut().isEmpty()
+        return demoted.isEmpty() && damaged.isEmpty()
                 ? replicas
                 : replicas.stream()
                         .sorted(Comparator.comparing((Integer r) -> isDamaged(r, partition))
-                                .thenComparingLong(r -> cutsTowards(r, partition))
                                 .thenComparing(demoted::contains))
                         .toList();
     }

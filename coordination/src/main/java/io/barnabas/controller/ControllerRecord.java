@@ -1,7 +1,6 @@
 package io.barnabas.controller;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EligibleReplicas;
 import io.barnabas.metadata.LeaderAndIsr;
@@ -221,13 +220,6 @@ public sealed interface ControllerRecord {
         @Override
         public void replay(ControllerContext context) {
             context.setDemoted(demoted);
-        }
-    }
-
-    record LinksObserved(BrokenLinks links) implements Observed {
-        @Override
-        public void replay(ControllerContext context) {
-            context.setLinks(links);
         }
     }
 

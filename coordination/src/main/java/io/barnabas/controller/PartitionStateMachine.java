@@ -241,14 +241,7 @@ final class PartitionStateMachine {
     private boolean mayTakeOver(int replica, TopicPartition partition, LeaderAndIsr now) {
         return context.canLead(replica, partition)
                 && !context.demotedBrokers().contains(replica)
-                && (!now.hasLeader() || isConnectedAsWell(replica, now.leader(), partition))
                 && (!context.isDamaged(replica, partition) || context.isDamaged(now.leader(), partition));
-    }
-
-    /** A replica that cannot fetch may lack records with acks=1, and only the leader knows that. */
-    private boolean isConnectedAsWell(int replica, int leader, TopicPartition partition) {
-        return !context.links().isSilent(replica, leader)
-                && context.cutsTowards(replica, partition) <= context.cutsTowards(leader, partition);
     }
 
     /** Moves leaderships and in-sync memberships away from a broker that is shutting down, if another replica can take over. */

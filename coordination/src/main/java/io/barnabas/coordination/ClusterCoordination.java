@@ -132,12 +132,10 @@ public interface ClusterCoordination extends AutoCloseable {
     ProducerIdAllocator producerIdAllocator(int brokerId);
 
     /** Begins to watch over the other brokers' processes and links. Call once, after registering; does nothing when disabled. */
-    void startFailureDetection(FailureDetectionConfig config, LinkListener listener);
+    void startFailureDetection(FailureDetectionConfig config);
 
     /** The brokers to which the failure detector has had no connection for some seconds. Thread-safe. */
     List<LinkFailure> silentLinks();
-
-    BrokerRelay relay();
 
     /**
      * Tells the failure detector that a connection to that broker was refused or broke. The detector then checks the

@@ -12,7 +12,6 @@ import io.barnabas.common.message.ControlledShutdownResponseData;
 import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData;
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.metadata.BrokenLinks;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -58,9 +57,6 @@ public interface Controller {
 
     /** AllocateProducerIds (KIP-730): the next block of producer ids for a registered broker. */
     CompletableFuture<AllocateProducerIdsResponseData> allocateProducerIds(AllocateProducerIdsRequestData request);
-
-    /** Takes the brokers' reports into account in elections, also in that of the controller. Thread-safe. */
-    default void onBrokenLinks(BrokenLinks links) {}
 
     /** Resigns and ends the loop. */
     void close();

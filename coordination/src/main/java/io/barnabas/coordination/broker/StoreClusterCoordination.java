@@ -8,7 +8,6 @@ import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.AclStore;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.BrokerChannel;
-import io.barnabas.coordination.BrokerRelay;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConsumerOffsets;
@@ -21,7 +20,6 @@ import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.ErasureStore;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.LinkFailure;
-import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.ProducerIdAllocator;
 import io.barnabas.coordination.RestartStore;
 import io.barnabas.coordination.SessionListener;
@@ -32,7 +30,6 @@ import io.barnabas.coordination.acl.StoreAclStore;
 import io.barnabas.coordination.controller.StoreController;
 import io.barnabas.coordination.failure.FailureDetector;
 import io.barnabas.coordination.failure.FailureMarkZNodes;
-import io.barnabas.coordination.failure.StoreRelay;
 import io.barnabas.coordination.store.ClusterRoot;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.SessionStateListener;
@@ -86,7 +83,6 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     private final CoordinationEnvironment environment;
     private final ScheduledExecutorService timer;
     private final BrokerRegistry registry;
-    private final StoreRelay relay;
     private final StoreTopicAdmin topicAdmin;
     private final StoreConfigStore configStore;
     private final List<SessionListener> listeners = new CopyOnWriteArrayList<>();
@@ -109,7 +105,6 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         this.environment = environment;
         this.timer = environment.threads().loop("coordination-timer");
         this.registry = new BrokerRegistry(store, environment, timer);
-        this.relay = new StoreRelay(store, environment, timer);
         this.topicAdmin = new StoreTopicAdmin(store, environment, timer, topicAdminConfig);
         this.configStore = new StoreConfigStore(store, environment.time(), timer, environment.metrics());
         registry.setVanishedListener(this::onRegistrationRemoved);
@@ -301,21 +296,16 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     }
 
     @Override
-    public BrokerRelay relay() {
-        return relay;
-    }
-
-    @Override
     public List<LinkFailure> silentLinks() {
         FailureDetector started = detector;
         return started == null ? List.of() : started.silentLinks();
     }
 
     @Override
-    public void startFailureDetection(FailureDetectionConfig config, LinkListener listener) {
+    public void startFailureDetection(FailureDetectionConfig config) {
         BrokerRegistration current = registration;
         if (config.enable() && current != null) {
-            detector = new FailureDetector(store, environment, timer, config, relay, listener);
+            detector = new FailureDetector(store, environment, timer, config);
             long epoch = registry.brokerEpoch();
             if (epoch != BrokerRegistration.NO_EPOCH) {
                 detector.onRegistered(current.withEpoch(epoch));

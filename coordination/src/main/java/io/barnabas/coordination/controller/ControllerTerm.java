@@ -25,11 +25,8 @@ import io.barnabas.coordination.controller.ControllerElection.Outcome.Elected;
 import io.barnabas.coordination.controller.FailedWrite.Remedy;
 import io.barnabas.coordination.store.FencedStore;
 import io.barnabas.coordination.store.MetadataStore;
-import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreProducerIdAllocator;
-import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.coordination.znode.FeatureZNode;
-import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ProducerIdBlock;
@@ -71,11 +68,6 @@ final class ControllerTerm {
     /** The delay of the count after a change. It looks at all partitions, so changes share one. */
     private static final long COUNT_DELAY_MS = 500;
 
-    /** How long rebalances are skipped after a cut may have ended. In-sync replicas still lack what their leader has taken with acks=1. */
-    private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(15);
-    /** The time between two attempts to give way. The better broker may be unable to win the election. */
-    private static final long GIVE_WAY_BACKOFF_MS = 30_000;
-
     private static final Function<KafkaController, Supplier<Void>> NO_RESPONSE = kafka -> () -> null;
 
     private final Dependencies dependencies;
@@ -105,9 +97,6 @@ final class ControllerTerm {
     private boolean suspended;
     private boolean ended;
     private boolean countScheduled;
-    private BrokenLinks links = BrokenLinks.NONE;
-    private boolean mayGiveWay = true;
-    private long caughtUpNs;
     /** The number of the current load of the state. Callbacks of an older load are ignored. */
     private int generation;
     /** The reloads since the last successful write, for the backoff. A znode may have invalid data. */
@@ -147,7 +136,6 @@ final class ControllerTerm {
         this.events = events;
         this.elected = elected;
         this.resign = resign;
-        this.caughtUpNs = dependencies.time().nanoseconds();
         this.fenced = new FencedStore(dependencies.store(), elected.epochVersion());
         this.writer = new ControllerRecordWriter(dependencies.store(), fenced);
         this.durability = new DurabilityReader(dependencies.store(), fenced, events::put);
@@ -209,7 +197,6 @@ final class ControllerTerm {
         kafka = new KafkaController(
                 config.brokerId(), config.interBrokerListenerName(), protocol, config.deleteTopicEnable());
         kafka.setAssignmentLimit(writer::refusal);
-        kafka.replay(new ControllerRecord.LinksObserved(links));
         busy = false;
         unwatchedTopics = state.image().topicNames();
         // It writes nothing, and must not wait for a suspension to end: until it has run, the state is empty.
@@ -227,47 +214,11 @@ final class ControllerTerm {
     private void rebalanceLater(long delayMs) {
         term.executeLater(
                 () -> {
-                    if (dependencies.time().nanoseconds() - caughtUpNs >= 0) {
-                        submit(new ControllerEvent.AutoPreferredReplicaLeaderElection(
-                                config.rebalance().imbalancePercentage()));
-                    }
+                    submit(new ControllerEvent.AutoPreferredReplicaLeaderElection(
+                            config.rebalance().imbalancePercentage()));
                     rebalanceLater(TimeUnit.SECONDS.toMillis(config.rebalance().checkIntervalSeconds()));
                 },
                 delayMs);
-    }
-
-    void onBrokenLinks(BrokenLinks now) {
-        if (links.hasCuts() || now.hasCuts()) {
-            caughtUpNs = dependencies.time().nanoseconds() + CATCH_UP_NS;
-        }
-        links = now;
-        kafka().ifPresent(loaded -> loaded.replay(new ControllerRecord.LinksObserved(now)));
-        maybeGiveWay();
-    }
-
-    /** Deletes the controller's znode if another broker reaches the cluster better. Its watch then ends this term. */
-    private void maybeGiveWay() {
-        if (mayGiveWay && !ended && links.hasBetterController(config.brokerId())) {
-            LOG.warn(
-                    "[Controller id={}] Giving way to another controller, because most brokers cannot be reached from here",
-                    config.brokerId());
-            // Any version: the fence proves that the znode is this term's.
-            dependencies
-                    .store()
-                    .multi(List.of(fenced.fence(), Write.delete(ControllerZNode.PATH, MetadataStore.ANY_VERSION)));
-            giveWayLater();
-        }
-    }
-
-    /** Keeps this term for some time, whatever the links are. */
-    void giveWayLater() {
-        mayGiveWay = false;
-        events.putLater(
-                () -> {
-                    mayGiveWay = true;
-                    maybeGiveWay();
-                },
-                GIVE_WAY_BACKOFF_MS);
     }
 
     void suspend() {

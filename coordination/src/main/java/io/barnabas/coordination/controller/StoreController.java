@@ -25,7 +25,6 @@ import io.barnabas.coordination.controller.ControllerElection.Outcome;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Watch;
 import io.barnabas.coordination.znode.ControllerZNode;
-import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.MetadataImage;
@@ -60,9 +59,6 @@ public final class StoreController implements Controller {
     /** How long a standby has for the election before the other brokers take part. */
     private static final long YIELD_MS = 250;
 
-    /** How long the other brokers have for it before one with broken links takes part. */
-    private static final long CUT_OFF_YIELD_MS = 3_000;
-
     private final MetadataStore store;
     private final EncryptionRules encryption;
     private final ControllerConfig config;
@@ -74,7 +70,6 @@ public final class StoreController implements Controller {
     private volatile boolean active;
     private volatile int activeControllerId = -1;
     private String lastRefusal = "";
-    private BrokenLinks links = BrokenLinks.NONE;
     /**
      * Whether an election is running. Only one read and one watch of the controller's node may exist at a time, or each would cause several
      * others.
@@ -260,14 +255,6 @@ public final class StoreController implements Controller {
     }
 
     @Override
-    public void onBrokenLinks(BrokenLinks now) {
-        events.put(() -> {
-            links = now;
-            inTerm(r -> r.onBrokenLinks(now));
-        });
-    }
-
-    @Override
     public void close() {
         closed = true;
         active = false;
@@ -393,10 +380,6 @@ public final class StoreController implements Controller {
         term = new ControllerTerm(dependencies, config, events, elected, this::resignAndElect);
         active = true;
         term.load(standby.promote());
-        if (links.hasBetterController(id)) {
-            term.giveWayLater();
-        }
-        term.onBrokenLinks(links);
         if (suspended) {
             term.suspend();
         }
@@ -404,10 +387,9 @@ public final class StoreController implements Controller {
 
     /** Called when the controller's znode was created, changed or deleted. Operators delete it to force an election. */
     private void onControllerChange() {
-        boolean isCutOff = links.hasBetterController(config.brokerId());
-        if (term == null && !electing && (isCutOff || standby.shouldYield())) {
+        if (term == null && !electing && standby.shouldYield()) {
             activeControllerId = -1;
-            events.putLater(this::checkController, isCutOff ? CUT_OFF_YIELD_MS : YIELD_MS);
+            events.putLater(this::checkController, YIELD_MS);
         } else {
             checkController();
         }

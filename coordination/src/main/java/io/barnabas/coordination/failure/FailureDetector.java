@@ -1,7 +1,5 @@
 package io.barnabas.coordination.failure;
 
-import static java.util.Objects.requireNonNull;
-
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
@@ -10,11 +8,9 @@ import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.FailureDetectionConfig;
 import io.barnabas.coordination.LinkFailure;
-import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.failure.FailureRules.Situation;
 import io.barnabas.coordination.failure.FailureRules.Verdict;
 import io.barnabas.coordination.store.MetadataStore;
-import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import java.util.List;
@@ -45,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * <p>A broker is reported only if it has accepted a connection from this broker since its registration. If the address
  * never worked from here, a refused connection proves nothing about the process.
  *
- * <p>The {@link LinkMonitor} finds the brokers that run, but cannot be reached.
+ * <p>The {@link LinkMonitor} finds the brokers that cannot be reached at all.
  *
  * <p>Only the loop's thread uses the state. Each registration of this broker is one generation of the loop.
  */
@@ -66,13 +62,9 @@ public final class FailureDetector {
     private final RegisteredBrokers brokers;
     private final FailureDetectionConfig config;
     private final BrokerRemoval removal;
+    private final LinkMonitor links;
     private final Set<Integer> hints = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Peer> peers = new TreeMap<>();
-    private final StoreRelay relay;
-    private final LinkListener listener;
-    private final MetadataStore store;
-    /** Null without a registration. */
-    private volatile @Nullable LinkMonitor links;
 
     private int self = -1;
 
@@ -99,18 +91,14 @@ public final class FailureDetector {
             MetadataStore store,
             CoordinationEnvironment environment,
             ScheduledExecutorService loop,
-            FailureDetectionConfig config,
-            StoreRelay relay,
-            LinkListener listener) {
-        this.store = store;
-        this.relay = relay;
-        this.listener = listener;
+            FailureDetectionConfig config) {
         this.environment = environment;
         this.loop = new Loop(loop, environment.time());
         this.markZNodes = new FailureMarkZNodes(store, environment, this.loop, this::onMarks);
         this.config = config;
         this.brokers = new RegisteredBrokers(store, this.loop, this::onBrokers);
         this.removal = new BrokerRemoval(store);
+        this.links = new LinkMonitor(environment, this.loop);
     }
 
     /** Starts to check the other brokers, after this one has registered. */
@@ -118,7 +106,6 @@ public final class FailureDetector {
         loop.execute(() -> {
             forget();
             self = own.id();
-            links = new LinkMonitor(own, store, environment, loop, relay, listener);
             markZNodes.begin(
                     own.id(), own.epoch(), endPoint(own).map(EndPoint::address).orElse(""));
             brokers.begin();
@@ -132,10 +119,7 @@ public final class FailureDetector {
 
     /** Stops objecting to reports about this broker, which is shutting down. */
     public void leave() {
-        loop.execute(() -> {
-            markZNodes.leave();
-            links().ifPresent(LinkMonitor::leave);
-        });
+        loop.execute(markZNodes::leave);
     }
 
     /** Checks a broker after a connection to it was refused or broke. See {@link ClusterCoordination#suspect}. */
@@ -150,24 +134,17 @@ public final class FailureDetector {
 
     /** Closes the connections to the others. From any thread, after the loop has ended or is about to. */
     public void close() {
-        links().ifPresent(LinkMonitor::close);
+        links.close();
     }
 
     /** See {@link ClusterCoordination#silentLinks}. */
     public List<LinkFailure> silentLinks() {
-        return links().map(LinkMonitor::failures).orElse(List.of());
-    }
-
-    private Optional<LinkMonitor> links() {
-        return Optional.ofNullable(links);
+        return links.failures();
     }
 
     private void forget() {
         loop.nextGeneration();
         close();
-        links = null;
-        relay.onUnregistered();
-        listener.onBrokenLinks(BrokenLinks.NONE);
         peers.clear();
         brokers.end();
         markZNodes.end();
@@ -175,21 +152,19 @@ public final class FailureDetector {
 
     private void onMarks() {
         assert loop.inLoop();
-        requireNonNull(links).onChange(brokers.live(), markZNodes.all());
         checkReports();
         judgeAll();
     }
 
     private void onBrokers() {
         assert loop.inLoop();
-        LinkMonitor monitor = requireNonNull(links);
         Map<Integer, BrokerRegistration> live = new TreeMap<>();
         brokers.live().forEach(broker -> live.put(broker.id(), broker));
         for (Peer peer : List.copyOf(peers.values())) {
             BrokerRegistration now = live.get(peer.broker.id());
             if (now == null || now.epoch() != peer.broker.epoch() || hasMoved(peer, now)) {
                 peers.remove(peer.broker.id());
-                monitor.remove(peer.broker.id());
+                links.remove(peer.broker.id());
                 if (peer.reported) {
                     withdraw(peer);
                 }
@@ -202,11 +177,10 @@ public final class FailureDetector {
                     Peer peer = new Peer(broker, endPoint);
                     peers.put(broker.id(), peer);
                     awaitFirstContact(peer, 1);
-                    monitor.add(broker, endPoint, () -> onHint(broker.id()));
+                    links.add(broker, endPoint, () -> onHint(broker.id()));
                 });
             }
         }
-        monitor.onChange(brokers.live(), markZNodes.all());
         judgeAll();
     }
 

@@ -34,9 +34,7 @@ public final class FailureDetectionZNode {
         /**
          * The broker was alive when its registration of this epoch was removed. While the mark exists, it is not removed again.
          */
-        SPARED("spared"),
-        /** The broker has broken links. The data is a {@link LinkReport}. */
-        LINKS("links");
+        SPARED("spared");
 
         private final String word;
 
@@ -94,7 +92,7 @@ public final class FailureDetectionZNode {
         }
     }
 
-    /** Parses the name of a mark. Empty for an unknown name, because a later version may have others. */
+    /** Parses the name of a mark. Empty for an unknown name, because other versions may have others. */
     public static Optional<MarkZNode> parse(String name) {
         String[] parts = name.split("-");
         Optional<Kind> kind = Kind.of(parts[0]);

@@ -67,11 +67,10 @@ public final class ClusterZnodes implements AutoCloseable {
      * The children of folders that only running brokers need. They are sequential, or valid only with the transaction ids of this
      * ensemble.
      */
-    private static final Pattern TRANSIENT =
-            Pattern.compile("((/barnabas)?/config/changes|/kafka-acl(-extended)?-changes"
+    private static final Pattern TRANSIENT = Pattern.compile(
+            "((/barnabas)?/config/changes|/kafka-acl(-extended)?-changes"
                     + "|/delegation_token/token_changes|/(isr_change|log_dir_event)_notification"
-                    + "|/barnabas/(progress|eligible_replicas|unclean_starts|clean_stops|failure_detection|controller_standbys)"
-                    + "|/barnabas/relay)/.*");
+                    + "|/barnabas/(progress|eligible_replicas|unclean_starts|clean_stops|failure_detection|controller_standbys))/.*");
 
     /** The znodes that change all the time, and that need not fit any other. They are read once. */
     private static final Pattern BUSY =

@@ -15,7 +15,6 @@ import io.barnabas.coordination.store.FencedStore;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreProducerIdAllocator;
-import io.barnabas.metadata.ReportedLinks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,19 +42,6 @@ abstract class ControllerTermsContract extends ControllerFixture {
         Await.until(
                 "broker 2 has its replica",
                 () -> brokers.leaders.getOrDefault(2, Map.of()).containsKey(T0));
-    }
-
-    @Test
-    void shouldGiveWayWhenItReachesNoOtherBroker() {
-        // Given
-        Controller first = controllerOfT();
-        Controller next = clusters.get(1).startController(ControllerConfigs.of(1, "3.9-IV0"), brokers);
-
-        // When
-        first.onBrokenLinks(ReportedLinks.of(List.of(0, 1, 2), "0>1 0>2"));
-
-        // Then
-        Await.until("broker 1 is the controller", () -> next.isActive() && !first.isActive());
     }
 
     @Test

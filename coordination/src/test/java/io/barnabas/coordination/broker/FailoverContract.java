@@ -10,7 +10,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.FailureDetectionConfig;
-import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
@@ -102,8 +101,7 @@ abstract class FailoverContract extends ClusterFixture {
         ClusterCoordination second = join(connect(), new NoRegistrationMemory());
         startBroker(second, 1);
         List.of(first, second)
-                .forEach(c -> c.startFailureDetection(
-                        new FailureDetectionConfig(true, 3, 10, "PLAINTEXT"), new LinkListener() {}));
+                .forEach(c -> c.startFailureDetection(new FailureDetectionConfig(true, 3, 10, "PLAINTEXT")));
         Await.until("both are known", () -> brokers.reachable.keySet().equals(Set.of(0, 1)));
         Map<Integer, List<Integer>> byHand = Map.of(0, List.of(1, 0));
         only(first.topicAdmin().createTopics(List.of(new NewTopic("t", -1, (short) -1, byHand, Map.of())), false));

@@ -12,7 +12,6 @@ import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.FailureDetectionConfig;
-import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.memory.NoRegistrationMemory;
 import io.barnabas.coordination.store.MetadataStore;
@@ -68,7 +67,7 @@ abstract class RegistrationContract extends ClusterFixture {
         MetadataStore store = connect();
         ClusterCoordination cluster = join(store, new NoRegistrationMemory());
         Controller controller = startBroker(cluster, 0);
-        cluster.startFailureDetection(new FailureDetectionConfig(true, 3, 50, "PLAINTEXT"), new LinkListener() {});
+        cluster.startFailureDetection(new FailureDetectionConfig(true, 3, 50, "PLAINTEXT"));
         Await.until("elected", controller::isActive);
         long epoch = cluster.brokerEpoch();
         Await.until(

@@ -10,7 +10,6 @@ import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.coordination.CoordinationEnvironment;
 import io.barnabas.coordination.FailureDetectionConfig;
-import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.Timeline;
 import io.barnabas.coordination.memory.InMemoryMetadataServer;
 import io.barnabas.coordination.memory.InMemoryMetadataStore;
@@ -21,7 +20,6 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.coordination.znode.FailureDetectionZNode;
-import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import java.util.HashSet;
@@ -50,35 +48,15 @@ final class WatchedCluster {
     private final Map<BrokerProbe.Holder, List<Integer>> idle = new LinkedHashMap<>();
 
     /** One process. */
-    static final class Member implements LinkListener {
+    static final class Member {
         final InMemoryMetadataStore store;
         final Timeline.Loop loop;
-        final StoreRelay relay;
         final FailureDetector detector;
-        final Set<Integer> fetching = new HashSet<>();
-        BrokenLinks links = BrokenLinks.NONE;
-        boolean hasMetadata = true;
 
         Member(InMemoryMetadataStore store, Timeline.Loop loop, CoordinationEnvironment environment) {
             this.store = store;
             this.loop = loop;
-            this.relay = new StoreRelay(store, environment, loop);
-            this.detector = new FailureDetector(store, environment, loop, CONFIG, relay, this);
-        }
-
-        @Override
-        public void onBrokenLinks(BrokenLinks now) {
-            links = now;
-        }
-
-        @Override
-        public boolean hasMetadata() {
-            return hasMetadata;
-        }
-
-        @Override
-        public boolean isFetching(int brokerId) {
-            return fetching.contains(brokerId);
+            this.detector = new FailureDetector(store, environment, loop, CONFIG);
         }
     }
 

@@ -3,7 +3,6 @@ package io.barnabas.partition;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,22 +173,6 @@ public final class InSyncSet {
         }
         long endOffset = partition.log().logEndOffset();
         return propose(leader, IsrRules.shrink(leader, endOffset, partition.nowMs(), partition.replicaLagTimeMaxMs()));
-    }
-
-    /** Stops waiting for followers that cannot fetch, and proposes a set without them. */
-    public @Nullable IsrProposal maybeDrop(List<Replica> cutOff) {
-        assert partition.isOnOwner();
-        cutOff.forEach(Replica::onCutOff);
-        if (partition.state() instanceof Leader leader) {
-            partition.maybeAdvanceHighWatermark(leader);
-        }
-        return maybeShrink();
-    }
-
-    /** Offers the partition, and refuses appends from now on. The successors must have been chosen in the same event of the owner. */
-    public @Nullable IsrProposal maybeOffer(List<Integer> successors) {
-        assert partition.isOnOwner();
-        return partition.state() instanceof Leader leader ? propose(leader, IsrRules.offer(leader, successors)) : null;
     }
 
     private @Nullable IsrProposal propose(Leader leader, @Nullable IsrProposal proposal) {

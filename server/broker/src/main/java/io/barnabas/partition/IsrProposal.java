@@ -11,22 +11,12 @@ import java.util.List;
  * @param partitionEpoch the state it is based on
  * @param isr the set wished for, the leader among it
  * @param maximalIsr the members of either set
- * @param expands whether a replica joins; else some leave, unless this is an offer
- * @param successors the replicas to which the leader offers the partition. It takes no appends while such a proposal is pending
+ * @param expands whether a replica joins; else some leave
  */
 public record IsrProposal(
-        int leaderEpoch,
-        int partitionEpoch,
-        List<Integer> isr,
-        List<Integer> maximalIsr,
-        boolean expands,
-        List<Integer> successors) {
+        int leaderEpoch, int partitionEpoch, List<Integer> isr, List<Integer> maximalIsr, boolean expands) {
     public IsrProposal {
         isr = List.copyOf(isr);
         maximalIsr = List.copyOf(maximalIsr);
-    }
-
-    public boolean isOffer() {
-        return !successors.isEmpty();
     }
 }

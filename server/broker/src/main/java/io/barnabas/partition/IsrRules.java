@@ -1,7 +1,6 @@
 package io.barnabas.partition;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +27,7 @@ final class IsrRules {
         // The leaving replicas still count for the high watermark, because the controller can elect them until it has
         // stored the change. For example, leader 1 proposes [1, 2] instead of [1, 2, 3]. If it committed a record
         // without broker 3 and then failed before the request arrived, broker 3 could be elected without that record.
-        return new IsrProposal(
-                leader.leaderEpoch(), leader.partitionEpoch(), remaining, leader.isr(), false, List.of());
+        return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), remaining, leader.isr(), false);
     }
 
     static boolean needsShrink(Leader leader, long leaderEndOffset, long nowMs, long lagTimeMaxMs) {
@@ -75,22 +73,6 @@ final class IsrRules {
         List<Integer> joined = new ArrayList<>(leader.isr());
         joined.add(brokerId);
         // The joining replica counts at once, because the controller can elect it before the response arrives.
-        return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), joined, joined, true, List.of());
-    }
-
-    /**
-     * Offers the partition. The ISR gets another order, so that a controller which elects nobody still raises the partition epoch. That
-     * withdraws the offer, with all its copies in the network.
-     *
-     * @param successors other members of the ISR
-     * @return null without successors, or when a proposal is pending
-     */
-    static @Nullable IsrProposal offer(Leader leader, List<Integer> successors) {
-        if (leader.pending() != null || successors.isEmpty()) {
-            return null;
-        }
-        List<Integer> rotated = new ArrayList<>(leader.isr());
-        Collections.rotate(rotated, -1);
-        return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), rotated, rotated, false, successors);
+        return new IsrProposal(leader.leaderEpoch(), leader.partitionEpoch(), joined, joined, true);
     }
 }

@@ -67,14 +67,6 @@ public final class Partition {
 
     private volatile @Nullable EpochEndOffset keptEnd;
 
-    /**
-     * The end of the records that may have been acknowledged without waiting for the followers, as with acks=1. {@link CutRules} hands the
-     * partition only to a follower that has reached this offset, because this broker would truncate the rest when it follows.
-     */
-    private volatile long leaderAckedOffset;
-    /** The time of the last append with acks=0. */
-    private volatile long unacknowledgedAppendMs = NEVER;
-
     /** The leader that a reassignment is filling this replica from; -1 if there is none, or it is not known. */
     volatile int copySource = -1;
 
@@ -182,9 +174,6 @@ public final class Partition {
             next = current.toLeader(leaderAndIsr, localBrokerId, endOffset, nowMs.getAsLong());
             if (next.leadingSinceEpoch() == next.leaderEpoch()) {
                 takenOverMs = current instanceof Offline ? NEVER : nowMs.getAsLong();
-                // The log does not store the acks of a record, so any record from before may have been written with
-                // acks=1.
-                leaderAckedOffset = endOffset;
             }
         }
         state = next;
@@ -294,18 +283,8 @@ public final class Partition {
         Leader leader = leaderOrThrow();
         PartitionLog current = log;
         int minimum = leader.effectiveMinInSyncReplicas(current.config().minInSyncReplicas());
-        boolean isOffered = leader.pending() != null && leader.pending().isOffer();
-        boolean isAckedByLeader = false;
         for (LeaderAppend append : appends) {
-            isAckedByLeader |= !isOffered && !append.needsAllReplicas();
-            // The successors of an offer were chosen because they have all acknowledged records. The controller may
-            // elect one at any moment, and a record that was acknowledged with acks=1 after the offer would be lost
-            // then.
-            if (isOffered) {
-                append.refuse(new ApiException(
-                        Errors.NOT_ENOUGH_REPLICAS,
-                        "The followers of " + topicPartition + " cannot reach its leader, which is handing it over"));
-            } else if (append.needsAllReplicas() && leader.isr().size() < minimum) {
+            if (append.needsAllReplicas() && leader.isr().size() < minimum) {
                 append.refuse(new ApiException(
                         Errors.NOT_ENOUGH_REPLICAS,
                         "The size of the current ISR " + leader.isr() + " is insufficient to satisfy the min.isr"
@@ -317,23 +296,7 @@ public final class Partition {
             }
         }
         current.appendAsLeader(appends, leader.leaderEpoch());
-        if (isAckedByLeader) {
-            leaderAckedOffset = current.logEndOffset();
-        }
         maybeAdvanceHighWatermark(leader);
-    }
-
-    long leaderAckedOffset() {
-        return leaderAckedOffset;
-    }
-
-    /** Notes that a producer writes with acks=0. */
-    public void onUnacknowledgedAppend() {
-        unacknowledgedAppendMs = nowMs.getAsLong();
-    }
-
-    long unacknowledgedAppendMs() {
-        return unacknowledgedAppendMs;
     }
 
     private boolean isTakenOver() {

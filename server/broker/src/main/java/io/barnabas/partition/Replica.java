@@ -87,18 +87,6 @@ public final class Replica {
         progress = progress.onFetch(fetch, nowMs, leaderEndOffset);
     }
 
-    /** Forgets when it has last caught up, so that it counts as lagging while it lacks a record. */
-    synchronized void onCutOff() {
-        Progress known = progress;
-        progress = new Progress(
-                known.logStartOffset,
-                known.logEndOffset,
-                known.lastFetchLeaderEndOffset,
-                known.lastFetchTimeMs,
-                0,
-                known.brokerEpoch);
-    }
-
     synchronized void onDisagreement() {
         progress = progress.onDisagreement();
     }

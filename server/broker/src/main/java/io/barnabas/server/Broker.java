@@ -10,7 +10,6 @@ import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.coordination.Controller;
 import io.barnabas.coordination.ControllerConfig;
-import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.SessionListener;
 import io.barnabas.coordination.TopicAdmin;
 import io.barnabas.feature.Feature;
@@ -22,7 +21,6 @@ import io.barnabas.feature.share.coordinator.ShareProgress;
 import io.barnabas.feature.token.DelegationTokens;
 import io.barnabas.feature.token.TokenFeature;
 import io.barnabas.feature.transaction.coordinator.CoordinatorVerifier;
-import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.ConfigEntity;
@@ -44,7 +42,6 @@ import io.barnabas.server.controlplane.ControllerChannelManager;
 import io.barnabas.server.controlplane.ControllerFinder;
 import io.barnabas.server.controlplane.LinkToController;
 import io.barnabas.server.controlplane.LocalBroker;
-import io.barnabas.server.controlplane.RelayedLinks;
 import io.barnabas.server.fetch.FetchSessionCache;
 import io.barnabas.server.fetch.FetchSessions;
 import io.barnabas.server.fetcher.FetcherConfig;
@@ -107,7 +104,6 @@ public final class Broker {
     private final ReplicaManager replicaManager;
     private final ProduceHandler.Decompression decompression;
     private final ControllerFinder controllerFinder;
-    private final RelayedLinks controllerLinks;
     private final LinkToController linkToController;
     private final LocalBroker localBroker;
     private final CoordinatorVerifier transactionVerifier;
@@ -152,10 +148,6 @@ public final class Broker {
                 InterBrokerProtocol.parse(config.interBrokerProtocolVersion().toString());
         this.controllerFinder =
                 new ControllerFinder(brokerId, () -> controller, metadataCache, this::controllerEndPointOf);
-        this.controllerLinks = new RelayedLinks(
-                ports.links(),
-                ports.coordination().relay(),
-                config.listeners().controlPlaneListenerName().isPresent());
         this.linkToController = linkToController(protocol);
         this.transactionVerifier = transactionVerifier(protocol);
         this.replicaManager = replicaManager(protocol);
@@ -192,7 +184,7 @@ public final class Broker {
         return new LinkToController(
                 brokerId,
                 controllerFinder,
-                controllerLinks,
+                ports.links(),
                 protocol,
                 config.get(ReplicationConfigs.CONTROLLER_SOCKET_TIMEOUT_MS),
                 ports.executors().coordinatorTimers(),
@@ -399,43 +391,17 @@ public final class Broker {
                                 config.listeners().controllerListenerName(),
                                 config.get(ReplicationConfigs.CONTROLLER_SOCKET_TIMEOUT_MS),
                                 localBroker,
-                                controllerLinks,
+                                ports.links(),
                                 ports.time(),
                                 ports.metrics()));
         features.all().forEach(feature -> feature.start(services));
         replicaManager.start(ports.executors().scheduler(), ports.executors().logMover());
-        startFailureDetection();
+        ports.coordination().startFailureDetection(config.failureDetection());
         long checkpointMs = config.replication().highWatermarkCheckpointIntervalMs();
         if (checkpointMs > 0) {
             logScheduler.scheduleWithFixedDelay(
                     replicaManager::checkpointHighWatermarks, checkpointMs, checkpointMs, TimeUnit.MILLISECONDS);
         }
-    }
-
-    private void startFailureDetection() {
-        controllerLinks.serve(localBroker, controller);
-        ports.coordination().startFailureDetection(config.failureDetection(), new LinkListener() {
-            @Override
-            public void onBrokenLinks(BrokenLinks links) {
-                controller.onBrokenLinks(links);
-                replicaManager.followerLinks().update(links);
-            }
-
-            @Override
-            public void onCut(int otherId) {
-                controllerLinks.onCut(otherId);
-            }
-
-            @Override
-            public boolean hasMetadata() {
-                return !metadataCache.image().brokers().isEmpty();
-            }
-
-            @Override
-            public boolean isFetching(int otherId) {
-                return replicaManager.followerLinks().isFetching(otherId);
-            }
-        });
     }
 
     private void followDisks() {

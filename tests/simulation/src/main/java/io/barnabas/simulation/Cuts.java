@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -33,20 +32,17 @@ final class Cuts {
 
     static final long FIRST_SEED_WITH_FAULTS = FIRST_SEED_WITH_FIVE_BROKERS + Kind.values().length;
 
-    /** Its producer pauses before the cut, and goes on with acks=1 at about the time of the offers. */
-    private static final String SUDDEN = "sudden";
-
     private static final int PACE_MS = 700;
     private static final int FLAPS = 4;
 
     /** What was acknowledged before the cut does not count as progress. */
     private static final long SETTLE_MS = 1_000;
 
-    /** Longer than the interval of the leader rebalance, which must not undo the moves. */
-    private static final long STAY_MS = 11_000;
+    /** The time in which a client must make progress, if the cut lets it. */
+    private static final long PROGRESS_MS = 15_000;
 
-    /** From the cut to the restart. Longer than replica.lag.time.max.ms plus the interval of its check, so that followers could be removed. */
-    private static final long OPERATOR_DELAY_MS = 50_000;
+    /** How long a cut lasts. Longer than replica.lag.time.max.ms plus the interval of its check, so that followers can be removed. */
+    private static final long LASTING_MS = 50_000;
 
     /** Longer than a ZooKeeper session, which is the only way to notice that an isolated broker was killed. */
     private static final long RESTART_MS = 25_000;
@@ -55,44 +51,25 @@ final class Cuts {
     private static final long TRANSACTION_ALLOWANCE_MS = 10_000;
 
     enum Kind {
-        ISOLATED_CONTROLLER(20_000, 1),
-        ISOLATED_BROKER(20_000, 1),
-        CLOSED_PORT(20_000, 1),
-        LINK_TO_CONTROLLER(50_000, 0),
-        FORGOTTEN_CONNECTIONS(15_000, 0),
-        ONE_DIRECTION(20_000, 1),
+        ISOLATED_CONTROLLER,
+        ISOLATED_BROKER,
+        CLOSED_PORT,
+        LINK_TO_CONTROLLER,
+        /** A firewall drops the established connections. It is the only cut that the brokers end by themselves. */
+        FORGOTTEN_CONNECTIONS,
+        ONE_DIRECTION,
         /** A broker loses its links one after the other. */
-        STAGGERED(20_000, 1),
+        STAGGERED,
         /** A broker is isolated several times. */
-        FLAPPING(20_000, 1),
+        FLAPPING,
         /** A broker is isolated, and min.insync.replicas is 1. */
-        MIN_ISR_ONE(20_000, 1),
+        MIN_ISR_ONE,
         /** A broker is isolated, and one runs no failure detector. */
-        WITHOUT_DETECTOR(50_000, 0),
-        ALL_LINKS(50_000, 0);
-
-        private final int goalMs;
-        private final int maxMoves;
-
-        Kind(int goalMs, int maxMoves) {
-            this.goalMs = goalMs;
-            this.maxMoves = maxMoves;
-        }
+        WITHOUT_DETECTOR,
+        ALL_LINKS;
 
         static Kind of(long seed) {
-            if (isReplaced(seed)) {
-                return List.of(STAGGERED, ISOLATED_CONTROLLER, ISOLATED_BROKER).get(Math.floorMod(seed, 3));
-            }
-            return values()[Math.floorMod(seed, values().length)];
-        }
-
-        boolean resumesWrites() {
-            return this != WITHOUT_DETECTOR && this != ALL_LINKS;
-        }
-
-        /** With a cut to the controller alone, a coordinator and a leader stay where they cannot reach each other. */
-        boolean resumesTransactions() {
-            return resumesWrites() && this != LINK_TO_CONTROLLER;
+            return isReplaced(seed) ? ISOLATED_BROKER : values()[Math.floorMod(seed, values().length)];
         }
     }
 
@@ -106,9 +83,12 @@ final class Cuts {
     private final boolean hasMinIsrOne;
     private final CutsDoNoHarm rules;
     private final Map<TopicPartition, SimProducer> producers = new LinkedHashMap<>();
-    private final List<Progress> expected = new ArrayList<>();
+    /** The clients that no cut may stop. */
+    private final List<Progress> unreplicated = new ArrayList<>();
+    /** The clients that wait for followers. */
+    private final List<Progress> replicated = new ArrayList<>();
 
-    /** A count that must grow within the limit, while the cut lasts. */
+    /** A count that must grow within the limit. */
     private record Progress(String name, LongSupplier count, long limitMs) {}
 
     Cuts(SimulatedCluster cluster, long seed) {
@@ -159,8 +139,7 @@ final class Cuts {
 
     static Map<String, String> settings(long seed) {
         if (hasFaults(seed)) {
-            // Otherwise the followers would lag before their links count as cut.
-            return Map.of("replica.lag.time.max.ms", "30000");
+            return Map.of();
         }
         Map<String, String> settings = new TreeMap<>(HarmlessScenario.DEFAULT_TIMEOUTS);
         if (hasMinIsrOne(seed)) {
@@ -168,8 +147,6 @@ final class Cuts {
             // The simulated logs do not read the settings of these topics from ZooKeeper.
             settings.put("transaction.state.log.min.isr", "1");
             settings.put("share.coordinator.state.topic.min.isr", "1");
-        } else if (Kind.of(seed) == Kind.FLAPPING) {
-            settings.put("leader.imbalance.check.interval.seconds", "300");
         }
         return settings;
     }
@@ -182,7 +159,7 @@ final class Cuts {
             topics.addAll(List.of(new Topic("two-acks-all", 2, -1), new Topic("two-acks-1", 2, 1)));
         }
         if (!hasFaults && !isReplaced) {
-            topics.addAll(List.of(new Topic("acks-0", 3, 0), new Topic("single", 1, 1), new Topic(SUDDEN, 3, 1)));
+            topics.addAll(List.of(new Topic("acks-0", 3, 0), new Topic("single", 1, 1)));
         }
         int size = cluster.brokers().size();
         for (Topic topic : topics) {
@@ -197,11 +174,12 @@ final class Cuts {
                     producers.put(partition, producer);
                 }
                 // It makes new records only when the former ones are acknowledged.
-                if (topic.acks() == 1 && !topic.name().equals(SUDDEN) || topic.acks() == -1 && kind.resumesWrites()) {
-                    expected.add(new Progress(
-                            "writes to " + partition,
-                            () -> producer.values(partition).size(),
-                            kind.goalMs));
+                if (topic.acks() != 0) {
+                    (topic.acks() == 1 ? unreplicated : replicated)
+                            .add(new Progress(
+                                    "writes to " + partition,
+                                    () -> producer.values(partition).size(),
+                                    PROGRESS_MS));
                 }
             }
         }
@@ -209,29 +187,28 @@ final class Cuts {
 
     /** Cuts the links, and repairs them in the end. */
     void play(boolean transactional, Faults faults, SimAdmin admin, Cast cast) {
-        Progress commits = transactional
-                ? new Progress(
-                        "transactions", cluster.transactions()::committed, kind.goalMs + TRANSACTION_ALLOWANCE_MS)
-                : new Progress("commits of offsets", cluster.witness()::commits, kind.goalMs);
-        if (transactional ? kind.resumesTransactions() : kind.resumesWrites()) {
-            expected.add(commits);
-        }
+        replicated.add(
+                transactional
+                        ? new Progress(
+                                "transactions",
+                                cluster.transactions()::committed,
+                                PROGRESS_MS + TRANSACTION_ALLOWANCE_MS)
+                        : new Progress("commits of offsets", cluster.witness()::commits, PROGRESS_MS));
         cluster.run(2_000 + random.nextInt(2_000));
         if (hasFaults) {
             playWithFaults(faults, admin);
         } else if (isReplaced) {
             playWithReplacement(cast);
         } else {
-            Runnable resume = producers.get(new TopicPartition(SUDDEN, 0)).pause();
-            rules.relayWrite(1 + random.nextInt(10)).thenRun(resume);
-            cluster.run(SETTLE_MS);
-            rules.allowMoves(kind.maxMoves);
+            rules.allowMoves(false);
             cut();
-            awaitProgress();
-            cluster.run(kind.resumesWrites() ? STAY_MS : kind.goalMs);
-            awaitProgress();
-            rules.allowMoves(Integer.MAX_VALUE);
-            resume.run();
+            awaitProgress(unreplicated);
+            if (kind == Kind.FORGOTTEN_CONNECTIONS) {
+                awaitProgress(replicated);
+            }
+            cluster.run(LASTING_MS);
+            awaitProgress(unreplicated);
+            rules.allowMoves(true);
         }
         repair();
     }
@@ -239,16 +216,16 @@ final class Cuts {
     /** The other brokers must serve everything after the restart. The empty disk excuses no loss, because they must have complete copies. */
     private void playWithReplacement(Cast cast) {
         SimBroker victim = cluster.brokers().get(cut());
-        long restartMs = queue.nowMs() + OPERATOR_DELAY_MS;
-        awaitProgress();
+        awaitProgress(unreplicated);
         // The processors are slower than their input, and could not work off the backlog of such a long run.
         Runnable resume = cast.pauseInput();
-        cluster.run(restartMs - queue.nowMs());
+        cluster.run(LASTING_MS);
         queue.note("the operator restarts broker " + victim.id());
         victim.kill();
         cluster.run(RESTART_MS);
         victim.start();
-        awaitProgress();
+        awaitProgress(unreplicated);
+        awaitProgress(replicated);
         queue.note("the operator replaces broker " + victim.id());
         victim.losePower();
         victim.disk().wipe();
@@ -260,15 +237,9 @@ final class Cuts {
     private void playWithFaults(Faults faults, SimAdmin admin) {
         cut();
         admin.start();
-        cluster.run(random.nextInt(8_000));
-        Runnable fault = random.nextInt(3) == 0 ? this::repair : () -> faults.strike(anyOf(cluster.brokers()));
-        CompletableFuture<Void> aimed =
-                rules.relayWrite(1 + random.nextInt(20)).thenRun(() -> queue.afterMs(0, "fault", fault));
-        cluster.runUntil(aimed::isDone, random.nextInt(20_000));
+        cluster.run(random.nextInt(20_000));
         faults.start();
         cluster.run(5_000 + random.nextInt(15_000));
-        aimed.cancel(false);
-        cluster.run(1);
     }
 
     /** Returns the id of the broker that loses its links. */
@@ -330,7 +301,7 @@ final class Cuts {
         firewall.clear();
     }
 
-    private void awaitProgress() {
+    private void awaitProgress(List<Progress> expected) {
         long sinceMs = queue.nowMs();
         cluster.run(SETTLE_MS);
         Map<Progress, Long> before = new LinkedHashMap<>();

@@ -98,7 +98,7 @@ final class Faults {
         later(random.nextInt(500), () -> diskFaults.interrupt(broker, powerFails ? this::losePower : this::kill));
     }
 
-    void strike(SimBroker broker) {
+    private void strike(SimBroker broker) {
         switch (focus) {
             case ALL -> strikeAny(broker);
             case APPEND_ERRORS -> breakAppends(broker);

@@ -29,11 +29,6 @@ record BrokenLink(BrokerLink link, UnaryOperator<ApiMessage> tamper, long delayM
     }
 
     @Override
-    public void disconnect() {
-        link.disconnect();
-    }
-
-    @Override
     public void close() {
         link.close();
     }

@@ -28,14 +28,14 @@ class CutsTest {
     private static final int MAX_FORGIVEN_PERCENT = 3;
 
     @Test
-    void shouldResumeWritesWhileTheControllerIsIsolated() {
+    void shouldLoseNothingWhileTheControllerIsIsolated() {
         assertEquals(Cuts.Kind.ISOLATED_CONTROLLER, Cuts.Kind.of(BASIC_SEED));
         Runs.assertFewStoreRequests(new Runs().play(BASIC_SEED));
     }
 
     @TestFactory
     @Tag("slow")
-    Stream<DynamicTest> shouldResumeWritesDuringCommonCuts() {
+    Stream<DynamicTest> shouldLoseNothingDuringCommonCuts() {
         return play(LongStream.concat(
                 LongStream.of(REPLACEMENT_SEED), LongStream.rangeClosed(BASIC_SEED + 1, LAST_SLOW_SEED)));
     }
@@ -75,12 +75,5 @@ class CutsTest {
 
         // Then
         assertEquals(List.of(), written);
-    }
-
-    @Test
-    @Tag("slow")
-    void shouldNoticeWritesThatStopUntilTheRepair() {
-        Hooks hooks = new Simulate.Settings(Map.of("barnabas.failure.detection.enable", "false"));
-        Mutations.expect("ProgressDuringCuts", hooks, BASIC_SEED, 1_000);
     }
 }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -79,10 +80,18 @@ final class BrokersStep implements Step {
             examination.doubtMetadata();
         }
         lines.addAll(lines(problems, examination, commandConfig));
+        Optional<ReportedProblem> links = problems.stream()
+                .filter(problem -> problem.is(ProblemKind.BROKEN_LINKS))
+                .findFirst();
+        links.ifPresent(
+                broken -> lines.addAll(BrokersToStop.advice(broken, all.failed().keySet(), examination)));
         String text = Quantities.count(responses.size(), "broker") + " reported "
                 + Quantities.count(problems.size(), "problem");
         if (problems.stream().anyMatch(ReportedProblem::isOutage)) {
             return new Finding(Verdict.FAIL, text + ", and reads or writes fail", lines);
+        }
+        if (links.isPresent()) {
+            return new Finding(Verdict.FAIL, text + ", and some brokers cannot connect to each other", lines);
         }
         return new Finding(lines.isEmpty() ? Verdict.OK : Verdict.WARN, text, lines);
     }

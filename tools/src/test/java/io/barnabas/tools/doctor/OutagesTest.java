@@ -133,7 +133,30 @@ class OutagesTest {
                 .add(ProblemKind.BROKEN_LINKS
                         .newProblem()
                         .setCount(1)
+                        .setPeers(List.of(2))
                         .setExamples(List.of(new ProblemExample().setText(BROKEN_LINK))));
+    }
+
+    @Test
+    void shouldFailForABrokenLinkAndSayWhichBrokerToStop() throws IOException {
+        try (ScriptedBroker other = new ScriptedBroker(Map.of(ApiKeys.METADATA, cluster))) {
+            addBrokerBehindBrokenLink(other.port());
+            other.serve(ApiKeys.DESCRIBE_PROBLEMS, request -> new DescribeProblemsResponseData());
+            assertDoctor(
+                    1, "stop broker 2 and leave it down. Every partition has an in-sync replica on another broker");
+
+            own.setReplicaNodes(List.of(1, 2)).setIsrNodes(List.of(2));
+            assertDoctor(1, "it has the only in-sync replicas of 1 partition (t-0)");
+        }
+    }
+
+    @Test
+    void shouldNotAdviseAStopForALinkToABrokerThatIsDown() {
+        addBrokerBehindBrokenLink(1);
+
+        String said = assertDoctor(1, BROKEN_LINK);
+
+        assertFalse(said.contains("leave it down"), said);
     }
 
     @Test
@@ -416,7 +439,7 @@ class OutagesTest {
     @EnumSource(names = {"BROKEN_LINKS", "STALLED_LEADERS"})
     void shouldNotSayHowManyBrokersMayFailWhileTheIsrMayBeWrong(ProblemKind kind) {
         problems.problems().add(kind.newProblem().setCount(1));
-        assertDoctor(0, "tolerance  warn unknown");
+        assertDoctor(kind == ProblemKind.BROKEN_LINKS ? 1 : 0, "tolerance  warn unknown");
 
         offsets.setReplicaNodes(List.of(1, 2));
         assertDoctor(1, "writes with acks=all fail already: __consumer_offsets");

@@ -10,7 +10,6 @@ import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.InterBrokerProtocol;
 import io.barnabas.metadata.LeaderAndIsr;
-import io.barnabas.metadata.LeadershipOffer;
 import io.barnabas.server.replica.InSyncReplicas.Proposal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,9 +45,6 @@ final class AlterPartitionMessages {
                     .setLeaderEpoch(proposal.leaderEpoch())
                     .setLeaderRecoveryState(version == 0 ? LeaderAndIsr.RECOVERED : proposal.leaderRecoveryState())
                     .setPartitionEpoch(proposal.partitionEpoch());
-            if (!proposal.successors().isEmpty()) {
-                partition.unknownTaggedFields().add(LeadershipOffer.encode(proposal.successors()));
-            }
             if (version >= FIRST_VERSION_WITH_EPOCHS) {
                 partition.setNewIsrWithEpochs(members(proposal, brokerId, brokerEpoch));
             } else {
@@ -86,27 +82,6 @@ final class AlterPartitionMessages {
                                     : proposal.brokerEpochs().get(i)));
         }
         return members;
-    }
-
-    /** Returns a copy of the request without the proposals in which the leader is the only in-sync replica. */
-    static AlterPartitionRequestData withoutLoneLeaders(AlterPartitionRequestData request) {
-        AlterPartitionRequestData copy =
-                new AlterPartitionRequestData().setBrokerId(request.brokerId()).setBrokerEpoch(request.brokerEpoch());
-        for (TopicData topic : request.topics()) {
-            // Each version uses one of the two lists.
-            List<PartitionData> others = topic.partitions().stream()
-                    .filter(data ->
-                            data.newIsr().size() + data.newIsrWithEpochs().size() > 1)
-                    .toList();
-            if (!others.isEmpty()) {
-                copy.topics()
-                        .add(new TopicData()
-                                .setTopicName(topic.topicName())
-                                .setTopicId(topic.topicId())
-                                .setPartitions(others));
-            }
-        }
-        return copy;
     }
 
     /** Returns the result of each proposal. The response may lack some. */

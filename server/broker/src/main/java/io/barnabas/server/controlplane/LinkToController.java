@@ -235,7 +235,7 @@ public final class LinkToController implements ControllerLink, AutoCloseable {
         };
     }
 
-    static CompletableFuture<? extends ApiMessage> sendRequest(
+    private static CompletableFuture<? extends ApiMessage> sendRequest(
             Controller controller, ApiMessage request, short version) {
         if (request instanceof AlterPartitionRequestData alterPartition) {
             return controller.alterPartition(alterPartition, version);

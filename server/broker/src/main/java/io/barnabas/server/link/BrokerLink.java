@@ -38,9 +38,6 @@ public interface BrokerLink extends AutoCloseable {
      */
     void send(ApiMessage request, short version, int timeoutMs, ResponseHandler handler);
 
-    /** Fails the requests without a response, because the other broker is known to be unreachable. The next request connects again. */
-    default void disconnect() {}
-
     /** Closes the connection. Requests without a response fail with {@link LinkException.Cause#CLOSED}. */
     @Override
     void close();

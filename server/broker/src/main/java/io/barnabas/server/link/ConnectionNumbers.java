@@ -2,7 +2,7 @@ package io.barnabas.server.link;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The order in which connections and relayed requests are accepted. Only the order matters, so the brokers of a JVM share it. */
+/** The order in which connections are accepted. Only the order matters, so the brokers of a JVM share it. */
 public final class ConnectionNumbers {
     private static final AtomicLong ACCEPTED = new AtomicLong();
 

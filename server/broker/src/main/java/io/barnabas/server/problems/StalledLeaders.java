@@ -29,14 +29,13 @@ final class StalledLeaders {
         samples = uncommitted();
     }
 
-    /** Returns a clause about each stalled partition, first about those that a cut-off leader keeps. */
+    /** Returns a clause about each stalled partition. */
     Map<TopicPartition, String> find() {
         Map<TopicPartition, String> stalled = new LinkedHashMap<>();
-        replicas.keptPartitions().forEach((tp, why) -> stalled.put(tp, "keeps its cut-off leader, because " + why));
         uncommitted().forEach((tp, sample) -> {
             long ms = TimeUnit.NANOSECONDS.toMillis(time.nanoseconds() - sample.sinceNs());
             if (ms >= STALLED_MS) {
-                stalled.putIfAbsent(
+                stalled.put(
                         tp,
                         "has had its high watermark at " + sample.highWatermark() + ", below its log end, for "
                                 + Quantities.duration(ms));

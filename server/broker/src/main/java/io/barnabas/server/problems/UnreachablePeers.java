@@ -68,12 +68,15 @@ public final class UnreachablePeers {
         return ProblemKind.BROKEN_LINKS
                 .newProblem()
                 .setCount(all.size())
+                .setPeers(all.stream().map(LinkFailure::brokerId).toList())
                 .setExamples(all.stream().limit(MAX_EXAMPLES).map(this::example).toList())
-                .setAdvice("This can cause the other problems. Repair it before you stop a broker. If both run, check"
-                        + " firewalls, routes and switch ports between them. For a failed handshake or login, check the"
-                        + " certificates and credentials of both. For an unknown host or a wrong address, check DNS and"
-                        + " the address that the broker advertises. See \"Brokers cannot connect to each other\" in"
-                        + " docs/troubleshooting.md.");
+                .setAdvice(
+                        "This can cause the other problems, and can stop writes with acks=all. Restart no broker. If both run, check"
+                                + " firewalls, routes and switch ports between them. For a failed handshake or login, check the"
+                                + " certificates and credentials of both. For an unknown host or a wrong address, check DNS and"
+                                + " the address that the broker advertises. If you cannot repair it, kafka-doctor.sh says which broker to stop."
+                                + " See \"Brokers cannot connect to each other\" in"
+                                + " docs/troubleshooting.md.");
     }
 
     private ProblemExample example(LinkFailure failure) {

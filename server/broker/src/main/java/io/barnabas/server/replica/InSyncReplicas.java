@@ -18,7 +18,6 @@ public interface InSyncReplicas {
      * @param isr the proposed set, the leader among it
      * @param brokerEpochs the broker epoch of each member of the set; -1 where unknown (KIP-903)
      * @param leaderRecoveryState {@link LeaderAndIsr#RECOVERED} or {@link LeaderAndIsr#RECOVERING}
-     * @param successors the replicas to which the leader offers the partition, usually none
      */
     record Proposal(
             TopicPartition partition,
@@ -27,8 +26,7 @@ public interface InSyncReplicas {
             int partitionEpoch,
             List<Integer> isr,
             List<Long> brokerEpochs,
-            byte leaderRecoveryState,
-            List<Integer> successors) {}
+            byte leaderRecoveryState) {}
 
     /** Receives the controller's response to a proposal. */
     @FunctionalInterface

@@ -3,15 +3,12 @@ package io.barnabas.server.replica;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.Failures;
-import io.barnabas.common.TopicPartition;
-import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.LeaderAndIsr;
-import io.barnabas.partition.CutRules;
 import io.barnabas.partition.FollowerFetch;
 import io.barnabas.partition.InSyncSet;
 import io.barnabas.partition.IsrProposal;
@@ -24,13 +21,9 @@ import io.barnabas.server.replica.reads.FetchPartition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,19 +41,8 @@ final class IsrManager {
      */
     private static final long RESOLUTION_MS = 100;
 
-    /** The interval of the checks while followers are cut off. A write to an idle partition waits for the next one. */
-    private static final long CUT_CHECK_MS = 250;
-    /** Each offer that the controller declines costs a write to ZooKeeper, and some refused appends. */
-    private static final Backoff OFFER_BACKOFF = new Backoff(1_000, 60_000);
-
     private final int brokerId;
-    private final boolean hasControlPlaneListener;
-    private final FollowerLinks links;
-    private final AtomicBoolean checksCuts = new AtomicBoolean();
-    /** The partitions that were offered during the current cut. */
-    private final Map<TopicPartition, Offers> offers = new ConcurrentHashMap<>();
 
-    private final LongSupplier nowMs;
     private final long resolutionMs;
     private final ReplicaPeers peers;
     private final Meter shrinks;
@@ -68,16 +50,8 @@ final class IsrManager {
     private final Meter failedUpdates;
     private volatile @Nullable ScheduledExecutorService scheduler;
 
-    private record Offers(int count, long nextMs) {
-        static final Offers NONE = new Offers(0, Long.MIN_VALUE);
-    }
-
-    IsrManager(
-            ReplicaManagerConfig config, ReplicaPeers peers, FollowerLinks links, LongSupplier nowMs, Metrics metrics) {
-        this.links = links;
-        this.nowMs = nowMs;
+    IsrManager(ReplicaManagerConfig config, ReplicaPeers peers, Metrics metrics) {
         this.brokerId = config.brokerId();
-        this.hasControlPlaneListener = config.hasControlPlaneListener();
         this.resolutionMs = Math.min(RESOLUTION_MS, config.replicaLagTimeMaxMs() / 20);
         this.peers = peers;
         this.shrinks = meter(metrics, "IsrShrinksPerSec", "shrinks");
@@ -95,20 +69,6 @@ final class IsrManager {
         long intervalMs = Math.max(1, lagTimeMaxMs / 2);
         timer.scheduleWithFixedDelay(
                 () -> checkAll(partitions, this::maybeShrink), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
-        links.setListener(() -> checkCutsLater(timer, partitions));
-    }
-
-    private void checkCutsLater(ScheduledExecutorService timer, PartitionRegistry partitions) {
-        if (!links.hasCutsTowards(brokerId)) {
-            offers.clear();
-        } else if (checksCuts.compareAndSet(false, true)) {
-            Runnable check = () -> {
-                checkAll(partitions, this::checkCuts);
-                checksCuts.set(false);
-                checkCutsLater(timer, partitions);
-            };
-            Loop.trySchedule(timer, check, CUT_CHECK_MS);
-        }
     }
 
     private void checkAll(PartitionRegistry partitions, Consumer<HostedPartition> check) {
@@ -126,64 +86,12 @@ final class IsrManager {
         // Followers cannot catch up with a stalled leader, and one of them may have to take over.
         if (!hosted.isStalled() && hosted.partition().inSyncSet().needsShrink()) {
             hosted.executeAlways(() -> {
-                Optional<CutRules> rules = links.rulesFor(hosted.partition());
-                rules.ifPresent(cuts -> maybeOffer(hosted, cuts));
-                if (rules.filter(this::holdsShrink).isEmpty()) {
-                    submitShrink(hosted, hosted.partition().inSyncSet().maybeShrink());
+                IsrProposal proposal = hosted.partition().inSyncSet().maybeShrink();
+                if (proposal != null) {
+                    logShrink(hosted.partition(), proposal);
+                    submit(hosted, proposal);
                 }
             });
-        }
-    }
-
-    /**
-     * Whether a shrink of the ISR must wait because of broken links: see {@link CutRules#awaitsProof} and {@link CutRules#needsController}.
-     * The second reason does not apply with a control plane listener. That listener may work although the link to the controller is
-     * reported as broken, and only an attempt can show that.
-     */
-    private boolean holdsShrink(CutRules rules) {
-        return rules.awaitsProof() || (!hasControlPlaneListener && rules.needsController());
-    }
-
-    private void submitShrink(HostedPartition hosted, @Nullable IsrProposal proposal) {
-        if (proposal != null) {
-            logShrink(hosted.partition(), proposal);
-            submit(hosted, proposal);
-        }
-    }
-
-    private void checkCuts(HostedPartition hosted) {
-        Partition partition = hosted.partition();
-        boolean hasWork = links.rulesFor(partition)
-                .filter(rules -> rules.leader().pending() == null
-                        && !(rules.toDrop().isEmpty() && rules.successors().isEmpty()))
-                .isPresent();
-        if (hasWork && !hosted.isStalled()) {
-            // The owner decides again, so that no append comes between the rules and their result.
-            hosted.executeAlways(() -> links.rulesFor(partition).ifPresent(rules -> {
-                List<Replica> cutOff = rules.toDrop();
-                if (cutOff.isEmpty()) {
-                    maybeOffer(hosted, rules);
-                } else {
-                    submitShrink(hosted, partition.inSyncSet().maybeDrop(cutOff));
-                    hosted.onHighWatermark();
-                }
-            }));
-        }
-    }
-
-    private void maybeOffer(HostedPartition hosted, CutRules rules) {
-        Partition partition = hosted.partition();
-        Offers made = offers.getOrDefault(partition.topicPartition(), Offers.NONE);
-        long now = nowMs.getAsLong();
-        IsrProposal offer = now < made.nextMs() ? null : partition.inSyncSet().maybeOffer(rules.successors());
-        if (offer != null) {
-            int count = made.count() + 1;
-            offers.put(partition.topicPartition(), new Offers(count, now + OFFER_BACKOFF.afterFailures(count)));
-            LOG.warn(
-                    "{}Too few followers can connect to this broker. Offering the leadership to {}",
-                    prefix(partition),
-                    joined(offer.successors()));
-            submit(hosted, offer);
         }
     }
 
@@ -248,8 +156,7 @@ final class IsrManager {
         // contains.
         List<Long> brokerEpochs = new ArrayList<>(proposal.isr().size());
         for (int member : proposal.isr()) {
-            // An offer adds no member, and must not be refused for the epoch of an old fetch.
-            brokerEpochs.add(proposal.isOffer() ? -1 : brokerEpochOf(leader, member));
+            brokerEpochs.add(brokerEpochOf(leader, member));
         }
         peers.inSyncReplicas()
                 .propose(
@@ -260,8 +167,7 @@ final class IsrManager {
                                 proposal.partitionEpoch(),
                                 proposal.isr(),
                                 brokerEpochs,
-                                LeaderAndIsr.RECOVERED,
-                                proposal.successors()),
+                                LeaderAndIsr.RECOVERED),
                         (error, state) -> hosted.executeAlways(() -> onVerdict(hosted, proposal, error, state)));
     }
 
@@ -288,10 +194,6 @@ final class IsrManager {
         }
         if (error != Errors.NONE) {
             failedUpdates.mark();
-        }
-        if (proposal.isOffer()) {
-            onOfferVerdict(hosted, proposal, error, confirmed);
-            return;
         }
         switch (error) {
             case NONE -> {
@@ -330,23 +232,6 @@ final class IsrManager {
         }
     }
 
-    /** Takes appends again only if the partition has a newer epoch under this leader. Otherwise a copy of the offer may yet be accepted. */
-    private void onOfferVerdict(
-            HostedPartition hosted, IsrProposal offer, Errors error, @Nullable LeaderAndIsr confirmed) {
-        InSyncSet inSyncSet = hosted.partition().inSyncSet();
-        switch (error) {
-            case NONE -> inSyncSet.onConfirmed(offer, requireNonNull(confirmed));
-            case INVALID_UPDATE_VERSION -> inSyncSet.onRefused(offer);
-            // The controller sends the next role.
-            case FENCED_LEADER_EPOCH, NEW_LEADER_ELECTED, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> {}
-            default -> retryLater(hosted, offer, error);
-        }
-        if (!inSyncSet.isPending(offer)) {
-            LOG.info("{}The offer is withdrawn, and this broker stays the leader", prefix(hosted.partition()));
-            hosted.onIsrChange();
-        }
-    }
-
     private void retryLater(HostedPartition hosted, IsrProposal proposal, Errors error) {
         LOG.warn(
                 "{}Failed to update ISR to {} due to unexpected {}. Retrying.",
@@ -378,7 +263,6 @@ final class IsrManager {
                         .append(follower.progress().logEndOffset())
                         .append(", lastCaughtUpTimeMs: ")
                         .append(follower.progress().lastCaughtUpTimeMs())
-                        .append(links.isCut(member, brokerId) ? ", cannot connect to this broker" : "")
                         .append(')');
             }
         }

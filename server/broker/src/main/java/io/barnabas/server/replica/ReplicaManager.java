@@ -16,7 +16,6 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.metadata.MetadataDelta;
-import io.barnabas.partition.CutRules;
 import io.barnabas.partition.Offline;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
@@ -94,7 +93,6 @@ public final class ReplicaManager {
     private final DiskSteps steps;
     private final StalledReplicas stalled;
     private final IsrManager isrManager;
-    private final FollowerLinks followerLinks;
     private final AwaitedFollowers awaitedFollowers;
     private final LogDirMoves logDirMoves;
     private final BrokerTraffic traffic;
@@ -145,8 +143,7 @@ public final class ReplicaManager {
         this.lagTimeMaxMs = config.replicaLagTimeMaxMs();
         this.logDirMoves = new LogDirMoves(logs, peers.alterLogDirsQuota(), metrics);
         this.nowMs = steady(time);
-        this.followerLinks = new FollowerLinks(metadataCache, nowMs);
-        this.isrManager = new IsrManager(config, peers, followerLinks, nowMs, metrics);
+        this.isrManager = new IsrManager(config, peers, metrics);
         this.refusedFirstBatches = new RefusedFirstBatches(nowMs);
         this.partitions = new PartitionRegistry(metadataCache);
         this.producerMemory = new ProducerMemory(config.stateHeap(), partitions::producerBytes, nowMs, metrics);
@@ -197,20 +194,6 @@ public final class ReplicaManager {
     /** See {@link ReplicaFetchers#stuck}. */
     public Map<TopicPartition, Errors> stuckFollowers() {
         return fetchers.stuck();
-    }
-
-    public FollowerLinks followerLinks() {
-        return followerLinks;
-    }
-
-    /** The partitions that this leader keeps although broken links stop their commits, each with a clause that says why. */
-    public Map<TopicPartition, String> keptPartitions() {
-        Map<TopicPartition, String> kept = new TreeMap<>();
-        partitions.forEach((tp, hosted) -> followerLinks
-                .rulesFor(hosted.partition())
-                .flatMap(CutRules::whyKept)
-                .ifPresent(why -> kept.put(tp, why)));
-        return kept;
     }
 
     public ProducerMemory producerMemory() {
@@ -450,9 +433,6 @@ public final class ReplicaManager {
     public void fetchRecords(FetchOperation operation) {
         boolean isFollower = operation.params().isFromFollower();
         long now = nowMs.getAsLong();
-        if (isFollower) {
-            followerLinks.onFetch(operation.params().replicaId(), now);
-        }
         operation.begin(
                 reader,
                 awaitedFollowers,

@@ -12,7 +12,6 @@ import io.barnabas.server.replica.reads.RackAwareReplicaSelector;
  * @param brokerId this broker
  * @param replicaLagTimeMaxMs replica.lag.time.max.ms
  * @param rackAwareReads whether consumers are sent to in-sync replicas in their own rack (KIP-392)
- * @param hasControlPlaneListener whether the controller has a listener of its own, which the reports of broken links do not cover
  * @param maxTransactionTimeoutMs transaction.max.timeout.ms
  * @param stateHeap the heap for the state of producers and coordinators
  */
@@ -20,7 +19,6 @@ public record ReplicaManagerConfig(
         int brokerId,
         long replicaLagTimeMaxMs,
         boolean rackAwareReads,
-        boolean hasControlPlaneListener,
         long maxTransactionTimeoutMs,
         HeapShare stateHeap) {
 
@@ -30,7 +28,6 @@ public record ReplicaManagerConfig(
                 brokerId,
                 config.replication().lagTimeMaxMs(),
                 RackAwareReplicaSelector.CLASS_NAME.equals(config.get(ReplicationConfigs.REPLICA_SELECTOR_CLASS)),
-                config.listeners().controlPlaneListenerName().isPresent(),
                 config.get(TransactionConfigs.TRANSACTION_MAX_TIMEOUT_MS),
                 stateHeap);
     }

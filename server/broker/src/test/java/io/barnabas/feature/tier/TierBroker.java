@@ -125,7 +125,7 @@ final class TierBroker implements AutoCloseable {
                 cluster.time);
         LogManagers.start(logs, topic -> topicSettings);
         replicas = new ReplicaManager(
-                new ReplicaManagerConfig(1, 30_000, false, false, 900_000, HeapShare.fixed(1 << 20)),
+                new ReplicaManagerConfig(1, 30_000, false, 900_000, HeapShare.fixed(1 << 20)),
                 partitionLogs(),
                 cluster.cache,
                 new RequestTimer(loop),

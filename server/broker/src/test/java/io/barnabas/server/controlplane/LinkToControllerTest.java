@@ -161,8 +161,7 @@ class LinkToControllerTest {
                 6,
                 List.of(isr),
                 List.of(isr).stream().map(id -> id == 1 ? 70L : 100L + id).toList(),
-                LeaderAndIsr.RECOVERED,
-                List.of());
+                LeaderAndIsr.RECOVERED);
         manager.propose(
                 proposal,
                 (error, state) -> verdicts.add(partition + " " + error + (state == null ? "" : " " + state.isr())));

@@ -165,7 +165,7 @@ public final class TestBroker implements AutoCloseable {
         LogManagers.start(logManager, overrides);
         logs = new LogManagerLogs(logManager, overrides);
         replicaManager = new ReplicaManager(
-                new ReplicaManagerConfig(FakeCluster.BROKER_ID, 30_000, false, false, 900_000, heap.state()),
+                new ReplicaManagerConfig(FakeCluster.BROKER_ID, 30_000, false, 900_000, heap.state()),
                 logs,
                 metadataCache,
                 new RequestTimer(scheduler),

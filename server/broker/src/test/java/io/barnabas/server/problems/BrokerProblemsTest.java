@@ -20,7 +20,6 @@ import io.barnabas.common.security.tls.TestCertificates;
 import io.barnabas.common.security.tls.WatchedCertificate;
 import io.barnabas.coordination.LinkFailure;
 import io.barnabas.coordinator.common.ShardMemory;
-import io.barnabas.metadata.BrokenLinks;
 import io.barnabas.metadata.RetentionFreeze;
 import io.barnabas.partition.Batches;
 import io.barnabas.server.replica.ReplicaFixture;
@@ -353,6 +352,7 @@ class BrokerProblemsTest {
         assertEquals(
                 List.of("Broker 2 cannot connect to broker 3 at host3:9092, since 00:02 UTC on 1970-01-01: no route."),
                 examples());
+        assertEquals(List.of(3), problems.describe().problems().get(0).peers());
         assertEquals(1, ((Gauge) broker.metrics.get(gauge)).value());
 
         // When
@@ -387,22 +387,6 @@ class BrokerProblemsTest {
 
         // Then
         assertEquals(List.of(), titles());
-    }
-
-    @Test
-    void shouldSayAtOnceWhyACutOffLeaderKeepsItsPartition() {
-        // Given
-        broker.lead(List.of(0, 1, 2), 0);
-        broker.log(0).minInSyncReplicas(2);
-        broker.produce(1, 0);
-
-        // When
-        Map<Integer, Set<Integer>> cut = Map.of(0, Set.of(), 1, Set.of(0), 2, Set.of(0));
-        broker.manager.followerLinks().update(new BrokenLinks(cut, cut));
-
-        // Then
-        String text = examples().get(0);
-        assertTrue(text.startsWith("orders-0 keeps its cut-off leader, because only this broker has records"), text);
     }
 
     private List<String> examples() {

@@ -45,14 +45,7 @@ class LeaderSideTest {
         // Then
         assertEquals(
                 List.of(new InSyncReplicas.Proposal(
-                        TP,
-                        ReplicaFixture.TOPIC_ID,
-                        3,
-                        8,
-                        List.of(0, 2, 1),
-                        List.of(50L, 77L, 66L),
-                        (byte) 0,
-                        List.of())),
+                        TP, ReplicaFixture.TOPIC_ID, 3, 8, List.of(0, 2, 1), List.of(50L, 77L, 66L), (byte) 0)),
                 broker.peers.proposals.stream()
                         .map(FakePeers.Proposed::proposal)
                         .toList());

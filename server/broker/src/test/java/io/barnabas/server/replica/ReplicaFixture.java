@@ -59,13 +59,8 @@ public final class ReplicaFixture {
     }
 
     ReplicaFixture(boolean rackAwareReads) {
-        this(rackAwareReads, false);
-    }
-
-    ReplicaFixture(boolean rackAwareReads, boolean hasControlPlaneListener) {
         manager = new ReplicaManager(
-                new ReplicaManagerConfig(
-                        0, 30_000, rackAwareReads, hasControlPlaneListener, 900_000, HeapShare.fixed(STATE_BYTES)),
+                new ReplicaManagerConfig(0, 30_000, rackAwareReads, 900_000, HeapShare.fixed(STATE_BYTES)),
                 logs,
                 metadataCache,
                 new RequestTimer(loop),

@@ -160,11 +160,6 @@ public final class SimLink implements BrokerLink {
     }
 
     @Override
-    public void disconnect() {
-        drop(LinkException.Cause.UNREACHABLE);
-    }
-
-    @Override
     public void close() {
         if (!closed) {
             closed = true;

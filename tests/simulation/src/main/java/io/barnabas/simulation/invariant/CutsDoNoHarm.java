@@ -6,38 +6,20 @@ import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.simulation.client.SimProducer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 
-/** The rules of a run whose only fault is a cut between brokers. Few roles move, and no record is lost, whatever its acks. */
+/** The rules of a run whose only fault is a cut between brokers. No role moves, and no record is lost, whatever its acks. */
 public final class CutsDoNoHarm extends Invariant {
-    /** The beginning of the paths of the reports about links. */
-    static final String REPORTS = "/barnabas/failure_detection/links-";
 
-    static final Pattern RELAYED_CALL = Pattern.compile("/barnabas/relay/\\d+/.+");
-
-    private final Map<String, Integer> moves = new HashMap<>();
-    private final CompletableFuture<Void> relayWrite = new CompletableFuture<>();
-    private int maxMoves = Integer.MAX_VALUE;
-    private int relayWritesLeft;
+    private boolean allowsMoves = true;
 
     CutsDoNoHarm(Histories histories) {
         super(histories);
     }
 
-    /** From now on, the controller and each leader may change this often. */
-    public void allowMoves(int count) {
-        moves.clear();
-        maxMoves = count;
-    }
-
-    /** Completes at the given write to the znodes of relayed requests. Chance alone would rarely hit these milliseconds. */
-    public CompletableFuture<Void> relayWrite(int number) {
-        relayWritesLeft = number;
-        return relayWrite;
+    /** Sets whether the controller and the leaders may change from now on. */
+    public void allowMoves(boolean allowed) {
+        allowsMoves = allowed;
     }
 
     @Override
@@ -45,8 +27,6 @@ public final class CutsDoNoHarm extends Invariant {
         for (Write write : writes) {
             if (write instanceof Write.Create && write.path().equals(ControllerZNode.PATH)) {
                 onMove("the controller");
-            } else if (RELAYED_CALL.matcher(write.path()).matches() && --relayWritesLeft == 0) {
-                relayWrite.complete(null);
             }
         }
     }
@@ -61,8 +41,8 @@ public final class CutsDoNoHarm extends Invariant {
     }
 
     private void onMove(String role) {
-        if (moves.merge(role, 1, Integer::sum) > maxMoves) {
-            violated(role + " has changed more than " + maxMoves + " times");
+        if (!allowsMoves) {
+            violated(role + " has changed");
         }
     }
 

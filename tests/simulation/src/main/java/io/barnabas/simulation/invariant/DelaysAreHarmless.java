@@ -4,9 +4,6 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordination.store.MetadataStore.Node;
-import io.barnabas.coordination.store.MetadataStore.Write;
-import io.barnabas.coordination.znode.LinkReport;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.simulation.broker.Codec;
 import io.barnabas.simulation.broker.SimBroker;
@@ -51,19 +48,6 @@ public final class DelaysAreHarmless extends Invariant {
     void onStateWritten(PartitionHistory history, PartitionRegistration before) {
         if (partitions.contains(history)) {
             violated(history + " has changed from " + before.leaderAndIsr() + " to " + history.state.leaderAndIsr());
-        }
-    }
-
-    @Override
-    void onWrites(List<Write> writes) {
-        for (Write write : writes) {
-            Node report = write.path().startsWith(CutsDoNoHarm.REPORTS)
-                    ? histories.store().peek(write.path())
-                    : null;
-            if (report != null
-                    && !LinkReport.decode(write.path(), report.data()).cut().isEmpty()) {
-                violated(write.path() + " reports a cut");
-            }
         }
     }
 

@@ -323,10 +323,7 @@ public final class Histories {
             });
         }
         store.dump().keySet().stream()
-                .filter(path -> path.startsWith("/admin/delete_topics/")
-                        || path.equals("/admin/reassign_partitions")
-                        || path.startsWith(CutsDoNoHarm.REPORTS)
-                        || CutsDoNoHarm.RELAYED_CALL.matcher(path).matches())
+                .filter(path -> path.startsWith("/admin/delete_topics/") || path.equals("/admin/reassign_partitions"))
                 .forEach(path -> missing.add(path + " is left"));
         return missing;
     }

@@ -34,7 +34,7 @@ public final class BarnabasConfigs {
             "barnabas.failure.detection.enable",
             true,
             MEDIUM,
-            "Notice brokers whose addresses refuse connections before their ZooKeeper sessions end, and work around broken links between brokers.");
+            "Notice brokers whose addresses refuse connections before their ZooKeeper sessions end, and report broken links between brokers early.");
     public static final ConfigKey<Integer> FAILURE_DETECTION_PROBES = int32(
                     "barnabas.failure.detection.probes",
                     3,

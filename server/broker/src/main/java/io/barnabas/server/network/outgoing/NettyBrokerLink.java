@@ -300,14 +300,6 @@ final class NettyBrokerLink implements BrokerLink {
     }
 
     @Override
-    public void disconnect() {
-        execute(() -> {
-            endAttempt();
-            failAll(Cause.UNREACHABLE, "the link is cut");
-        });
-    }
-
-    @Override
     public void close() {
         links.onClosed(this);
         execute(() -> {

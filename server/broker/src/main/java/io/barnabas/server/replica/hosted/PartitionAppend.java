@@ -410,9 +410,6 @@ public final class PartitionAppend {
     }
 
     private LeaderAppend toLeaderAppend() {
-        if (operation.requiredAcks() == 0) {
-            requireNonNull(hosted).partition().onUnacknowledgedAppend();
-        }
         LeaderAppend append = new LeaderAppend(records(), context, operation.requiredAcks() == Partition.ACKS_ALL);
         if (decompressed != null && decompressed.failure() != null) {
             append.refuse(decompressed.failure());

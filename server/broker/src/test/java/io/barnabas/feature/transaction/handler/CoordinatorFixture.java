@@ -64,7 +64,7 @@ final class CoordinatorFixture implements ProducerIdAllocator {
             new Metrics());
 
     final ReplicaManager replicas = new ReplicaManager(
-            new ReplicaManagerConfig(0, 30_000, false, false, 900_000, HeapShare.fixed(1 << 20)),
+            new ReplicaManagerConfig(0, 30_000, false, 900_000, HeapShare.fixed(1 << 20)),
             new FakeLogs(),
             metadata,
             new RequestTimer(links.loop),

@@ -2,14 +2,11 @@ package io.barnabas.tests.integration.replication;
 
 import static io.barnabas.tests.integration.Product.APACHE;
 import static io.barnabas.tests.integration.Product.BARNABAS;
-import static io.barnabas.tests.integration.replication.LoadOnEachBroker.ACKS_ONE;
 import static io.barnabas.tests.integration.replication.LoadOnEachBroker.LIMIT;
-import static io.barnabas.tests.integration.replication.LoadOnEachBroker.ONE_REPLICA;
 import static io.barnabas.tests.integration.replication.LoadOnEachBroker.REPLICATED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.common.Await;
@@ -20,7 +17,6 @@ import io.barnabas.tests.integration.ClusterLogs;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.NetworkNamespaces;
 import io.barnabas.tests.integration.RunningProcess;
-import io.barnabas.tests.integration.TestSecurity;
 import io.barnabas.tests.integration.ZooKeeperEnsemble;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -48,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * pauses that the clients see.
  */
 class BrokenLinksIT {
-    /** Longer than the healing of a cut takes, and shorter than {@code replica.lag.time.max.ms}. */
+    /** Longer than the brokers need to report a broken link, and shorter than {@code replica.lag.time.max.ms}. */
     private static final Duration LONG_FAULT = Duration.ofSeconds(20);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -82,93 +78,44 @@ class BrokenLinksIT {
 
     @Test
     @Tag("thorough")
-    void shouldServeWhileTheControllerIsCutOff() throws Exception {
+    void shouldMoveNoRoleAndLetTheDoctorNameTheIsolatedBroker() throws Exception {
         // Given
         configure(List.of()).start(BARNABAS);
         startLoad();
-        int controller = admin.controller();
-        var staying = leaderEpochs(List.of(ACKS_ONE, ONE_REPLICA));
+        int broker = admin.controller() % 3 + 1;
+        var before = List.of(controllerEpoch(), leaderEpochs(REPLICATED));
 
         // When
-        cutOff(controller);
+        cutOff(broker);
 
         // Then
-        load.awaitProgress();
-        Await.until("another broker is the controller", LIMIT, () -> admin.controller() != controller);
-        RunningProcess doctor = Installation.run(
-                work, "kafka-doctor.sh", "--bootstrap-server", cluster.bootstrap(), "--timeout-ms", "20000");
-        String link = " cannot connect to broker " + controller + " at "
-                + cluster.broker(controller).address();
-        others(controller).forEach(other -> assertTrue(doctor.said("Broker " + other + link), doctor::transcript));
-        assertTrue(doctor.said(ACKS_ONE + "-" + (controller - 1) + " keeps its cut-off leader"), doctor::transcript);
-        repair("controller " + controller + " is cut off");
-        assertEquals(staying, leaderEpochs(List.of(ACKS_ONE, ONE_REPLICA)));
+        String link = " cannot connect to broker " + broker + " at "
+                + cluster.broker(broker).address();
+        Await.until("the doctor fails, and names both links and the broker to stop", LIMIT, () -> {
+            RunningProcess doctor = Installation.run(
+                    work, "kafka-doctor.sh", "--bootstrap-server", cluster.bootstrap(), "--timeout-ms", "20000");
+            return doctor.awaitExit(LIMIT) == 1
+                    && others(broker).allMatch(other -> doctor.said("Broker " + other + link))
+                    && doctor.said("stop broker " + broker + " and leave it down");
+        });
+        repair("broker " + broker + " is cut off");
+        assertEquals(before, List.of(controllerEpoch(), leaderEpochs(REPLICATED)));
         assertNothingLost();
     }
 
     @Test
     @Tag("comparison")
-    void shouldServeWhileTheLinksOfAnotherBrokerAreBroken() throws Exception {
+    void shouldReplaceConnectionsThatAFirewallHasForgotten() throws Exception {
         // The default would also replace a forgotten connection, only later.
         configure(List.of("replica.socket.timeout.ms=120000")).start(BARNABAS);
         startLoad();
-        int controller = admin.controller();
-        int broker = controller % 3 + 1;
-        var staying = leaderEpochs(List.of(ACKS_ONE, ONE_REPLICA));
-        String controllerEpoch = controllerEpoch();
-
-        cutOff(broker);
-        load.awaitProgress();
-        repair("broker " + broker + " is cut off");
-
-        others(broker)
-                .forEach(other ->
-                        network.dropToPort(other, broker, cluster.broker(broker).port()));
-        load.awaitProgress();
-        repair("the port of broker " + broker + " is closed");
-
-        network.dropBetween(broker, controller);
-        // Both keep their partitions, so their transaction markers wait for the repair.
-        load.awaitProgressExceptTransactions();
-        repair("broker " + broker + " is cut off from controller " + controller);
+        int broker = admin.controller() % 3 + 1;
 
         assertNothingMoves("the connections of broker " + broker + " are forgotten", () -> {
             others(broker).forEach(other -> network.forgetConnections(broker, other));
             load.awaitProgress();
         });
 
-        assertEquals(staying, leaderEpochs(List.of(ACKS_ONE, ONE_REPLICA)));
-        assertEquals(controllerEpoch, controllerEpoch());
-        assertNothingLost();
-    }
-
-    @Test
-    @Tag("comparison")
-    void shouldServeWhileTheControllerOfASecuredClusterIsCutOff() {
-        // Given
-        List<String> settings = new ArrayList<>(new TestSecurity(work).brokerTls());
-        settings.addAll(List.of(
-                "security.inter.broker.protocol=SASL_SSL",
-                // The certificate names only the loopback address.
-                "ssl.endpoint.identification.algorithm=",
-                "sasl.enabled.mechanisms=PLAIN",
-                "sasl.mechanism.inter.broker.protocol=PLAIN",
-                "listener.name.sasl_ssl.plain.sasl.jaas.config="
-                        + TestSecurity.jaas("PLAIN", "broker", "user_broker=\"broker-secret\"")));
-        for (ClusterBroker broker : configure(settings).brokers()) {
-            broker.launch(
-                    BARNABAS, "listeners=PLAINTEXT://" + broker.address() + ",SASL_SSL://" + host(broker) + ":9093");
-        }
-        cluster.brokers().forEach(ClusterBroker::awaitStarted);
-        startLoad();
-        int controller = admin.controller();
-
-        // When
-        cutOff(controller);
-
-        // Then
-        load.awaitProgress();
-        repair("controller " + controller + " is cut off, with SASL_SSL");
         assertNothingLost();
     }
 

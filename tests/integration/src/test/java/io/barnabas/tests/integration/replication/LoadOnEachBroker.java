@@ -122,16 +122,12 @@ final class LoadOnEachBroker implements AutoCloseable {
     }
 
     void awaitProgress() {
-        awaitProgressExceptTransactions();
-        // One transaction may be in flight. The next ones use each partition.
-        IDS.forEach(id -> producers.get(id).awaitMore(1 + BROKERS, cluster));
-    }
-
-    void awaitProgressExceptTransactions() {
         // Answers to earlier records prove nothing about a fault that has just begun.
         int sent = ledger(ACKS_ALL).sent() / BROKERS + 1;
         clients.get(0).awaitAbove(i -> sent);
         clients.stream().filter(each -> each != transactions).forEach(Progress::awaitMore);
+        // One transaction may be in flight. The next ones use each partition.
+        IDS.forEach(id -> producers.get(id).awaitMore(1 + BROKERS, cluster));
     }
 
     /** Prints the longest pauses since the last call. */
