@@ -16,7 +16,7 @@ groups:
           summary: "Broker {{ $labels.instance }} does not answer"
           description: >-
             Prometheus cannot read the broker's metrics. If the broker is down, the end of its server.log says why. Start it again with
-            its data. If its disk was lost, read the runbook first, because an empty broker can make other replicas drop their records.
+            its data. If its disk was lost, follow the runbook.
           runbook_url: docs/runbook.md#kafkabrokerdown
 
       - alert: KafkaNoController
@@ -37,8 +37,8 @@ groups:
         annotations:
           summary: "Partitions without a leader: {{ $value }}"
           description: >-
-            Clients cannot write to these partitions or read them. Start the brokers that are down, with their data. Do not start one
-            with an empty disk, because the other replicas may then drop their records. To see which brokers are needed:
+            Clients cannot write to these partitions or read them. Start the brokers that are down, with their data.
+            To see which brokers are needed:
             bin/kafka-doctor.sh --bootstrap-server HOST:9092 --zookeeper HOST:2181
           runbook_url: docs/runbook.md#kafkaofflinepartitions
 
@@ -184,8 +184,8 @@ groups:
         annotations:
           summary: "Log directories of {{ $labels.instance }} that have failed: {{ $value }}"
           description: >-
-            The broker's server.log names the directory and the error. Repair the disk, then restart the broker. Replace the disk with
-            an empty one only while all partitions have a leader, because otherwise the other replicas can lose their records.
+            The broker's server.log names the directory and the error. Repair the disk, then restart the broker. If the disk is lost,
+            follow the runbook.
           runbook_url: docs/runbook.md#kafkalogdirectoryfailed
 
       - alert: KafkaLogDirectoryHangs

@@ -113,12 +113,17 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
                                 + " elects the most complete log.");
             }
             String needed = comparesLogs ? explainComparison(electable) : explainWithoutComparison(electable);
+            List<Integer> empty = known == null ? List.of() : known.empty();
+            List<Integer> uncounted = known == null ? List.of() : known.uncounted();
+            explainOnline(only(online, empty::contains), "has started without its log, or with an old copy");
             explainOnline(
-                    only(online, unverified::contains),
+                    only(online, id -> unverified.contains(id) && !uncounted.contains(id)),
                     known != null && known.isRestored()
                             ? "may be behind, because ZooKeeper was restored from a backup"
-                            : "may have lost messages, usually in an unclean shutdown or with an empty disk");
-            explainOnline(only(online, id -> !unverified.contains(id)), "was not in sync");
+                            : "may have lost messages, usually in an unclean shutdown");
+            explainOnline(
+                    only(online, id -> !unverified.contains(id) || (uncounted.contains(id) && !empty.contains(id))),
+                    "was not in sync");
             return withUncleanElection("waits for " + needed);
         }
 
@@ -167,7 +172,7 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
             lines.add(
                     "If the machine or disk of " + anyOf(missing) + " is lost for good, start an empty broker with its"
                             + " id. Only messages that none of " + allOf(candidates) + " has are lost then.");
-            if (candidates.size() < partition.replicas().size()) {
+            if (!ours.containsAll(partition.replicas())) {
                 lines.add("If all of them have lost their data, elect another replica before they return.");
             }
             if (!complete.isEmpty()) {
@@ -178,12 +183,17 @@ public record ElectionAdvice(String title, List<String> lines, boolean offersUnc
 
         private String explainWithoutComparison(List<Integer> electable) {
             lines.add("Start " + anyOf(electable) + " with its data.");
-            lines.add(
-                    partition.replicas().size() == 1
-                            ? "There is no other replica. With an empty disk, the partition will be empty."
-                            : "Do not start " + anyOf(partition.isr()) + " with an empty disk: it would be elected, and"
-                                    + " the other replicas would delete all their messages. If its data is lost, start"
-                                    + " the other replicas and elect one of them first.");
+            if (partition.replicas().size() == 1) {
+                lines.add("There is no other replica. With an empty disk, the partition will be empty.");
+            } else if (ours.containsAll(partition.replicas())) {
+                lines.add("If its machine or disk is lost for good, start an empty broker with its id. When no in-sync"
+                        + " replica has a log any more, the controller elects the most complete log of "
+                        + allOf(partition.replicas()) + ".");
+            } else {
+                lines.add("Do not start " + anyOf(partition.isr()) + " with an empty disk: it would be elected, and"
+                        + " the other replicas would delete all their messages. If its data is lost, start"
+                        + " the other replicas and elect one of them first.");
+            }
             return anyOf(electable);
         }
 

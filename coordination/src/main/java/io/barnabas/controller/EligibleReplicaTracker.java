@@ -48,6 +48,9 @@ public final class EligibleReplicaTracker {
                 if (replicas > 1 && (!next.hasLeader() || next.isr().size() < replicas)) {
                     addSources(changed.partition(), lastLeader(changed.partition()), sources);
                     addSources(changed.partition(), next.leader(), sources);
+                    // Empty replicas are tracked even if the last leader is unknown, as with a minimum of 1.
+                    trust.yielding(changed.partition(), context.replicas(changed.partition()))
+                            .forEach(empty -> addSources(changed.partition(), empty, sources));
                 }
             }
         }
@@ -127,10 +130,11 @@ public final class EligibleReplicaTracker {
      * last one. A partition that stays without a leader keeps its stored minimum. The first case that applies decides:
      *
      * <ol>
-     *   <li>The minimum is 1, the change leaves no leader and reassigns nothing, and the last leader's replica is present: a current leader
-     *       stays, with a new epoch. Without one, nothing is added.
+     *   <li>The change leaves no leader, and all {@link #candidates} {@link ReplicaTrust#yielding yield}: all replicas become candidates.
+     *   <li>The minimum is 1, the change leaves no leader and reassigns nothing, and the last leader's replica is present and in sync: a
+     *       current leader stays, with a new epoch. Without one, nothing is added.
      *   <li>The minimum is 1, or the change leaves a leader and at least that many in-sync replicas: nothing is added.
-     *   <li>Otherwise the {@link #candidates} are classified as below. If there is a leader and both lists are empty, nothing is added.
+     *   <li>Otherwise the candidates are classified as below. If there is a leader and both lists are empty, nothing is added.
      * </ol>
      *
      * <p>The stored lists are <em>doubtful</em> if the replicas are reassigned, or if the current leader's minimum may have been lowered.
@@ -158,14 +162,19 @@ public final class EligibleReplicaTracker {
         List<Integer> replicas = reassignedTo == null ? context.replicas(partition) : reassignedTo;
         int leader = next.hasLeader() ? next.leader() : lastLeader(partition);
         EligibleReplicas known = trust.eligible(partition);
-        // Without a leader the setting has no effect, so it must not open the way for a replica that has lost data.
-        int minIsr = known != null && !now.hasLeader() && !next.hasLeader()
-                ? Math.min(known.minIsr(), replicas.size())
-                : minIsr(partition, leader, replicas, settings);
+        List<Integer> candidates = candidates(partition, replicas, settings);
+        List<Integer> yielding = trust.yielding(partition, replicas);
+        if (!next.hasLeader() && !candidates.isEmpty() && yielding.containsAll(candidates)) {
+            // The last leader may be unknown, and a record without one would stand for a restore.
+            return changed.with(next, EligibleReplicas.afterLossOfLogs(candidates.get(0), replicas, yielding));
+        }
+        int minIsr = nextMinIsr(partition, next, leader, replicas, settings);
         if (minIsr == 1 && !next.hasLeader() && reassignedTo == null && context.isReplicaPresent(leader, partition)) {
             // The leader is running, and was only deposed for its unclean start. With a minimum of 1, no other replica
             // is known to be more complete, so it stays the leader.
-            return now.hasLeader() ? changed.with(now.newEpoch(), null) : changed;
+            return now.hasLeader() && next.isr().contains(leader)
+                    ? changed.with(now.newLeaderAndIsr(leader, next.isr()), null)
+                    : changed;
         }
         if (minIsr == 1 || (next.hasLeader() && next.isr().size() >= minIsr)) {
             return changed;
@@ -174,7 +183,7 @@ public final class EligibleReplicaTracker {
                 && (reassignedTo != null || (now.hasLeader() && mayHaveBeenLowered(partition, known, settings)));
         List<Integer> eligible = new ArrayList<>();
         List<Integer> unverified = new ArrayList<>();
-        for (int replica : candidates(partition, replicas, settings)) {
+        for (int replica : candidates) {
             if (next.isr().contains(replica)) {
                 if (!next.hasLeader() && trust.isUnverified(replica, partition)) {
                     unverified.add(replica);
@@ -191,13 +200,24 @@ public final class EligibleReplicaTracker {
                 .filter(r -> trust.isUncounted(r, partition)
                         || (doubtful && !now.isr().contains(r)))
                 .toList();
+        List<Integer> empty = trust.emptyAmong(partition, uncounted);
         List<Integer> killed = unverified.stream()
                 .filter(r -> trust.wasOnlyKilled(r, partition) && !uncounted.contains(r))
                 .toList();
         boolean awaits = !next.hasLeader() && next.isr().contains(leader) && hasStoppedAhead(partition, stops);
         int version = settings.version(partition.topic(), leader);
-        var tracked = new EligibleReplicas(leader, minIsr, version, eligible, unverified, uncounted, killed, awaits);
+        var tracked =
+                new EligibleReplicas(leader, minIsr, version, eligible, unverified, uncounted, empty, killed, awaits);
         return next.hasLeader() && eligible.isEmpty() && unverified.isEmpty() ? changed : changed.with(next, tracked);
+    }
+
+    /** Without a leader the setting has no effect, so a change of it must not open the way for a replica that has lost data. */
+    private int nextMinIsr(
+            TopicPartition partition, LeaderAndIsr next, int leader, List<Integer> replicas, MinIsrSettings settings) {
+        EligibleReplicas known = trust.eligible(partition);
+        return known != null && !state(partition).hasLeader() && !next.hasLeader()
+                ? Math.min(known.minIsr(), replicas.size())
+                : minIsr(partition, leader, replicas, settings);
     }
 
     /** Whether the last leader has stopped cleanly with records above its high watermark, and still has them. */

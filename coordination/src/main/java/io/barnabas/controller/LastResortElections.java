@@ -15,7 +15,7 @@ import java.util.Optional;
  * <ol>
  *   <li>an eligible replica. While an ISR member may return, the election waits and compares as in the third step
  *   <li>an in-sync replica that may have lost records, as Apache does. Only if the minimum is 1, if there is no other
- *       candidate, or if a candidate is one of Apache's brokers
+ *       candidate, or if a candidate is one of Apache's brokers. Never one that {@link ReplicaTrust#yielding yields}
  *   <li>the candidate with the most complete log, when all candidates have reported theirs. As many as the minimum
  *       are enough if the others are late, or on failed log directories. So is one whose process was only killed
  *   <li>the online replica with the most complete log, if an unclean election is allowed
@@ -39,9 +39,11 @@ final class LastResortElections {
         if (eligible.isPresent()) {
             return awaitsLeader(partition, now) || awaitsIsr(partition, now) ? Optional.empty() : eligible;
         }
+        List<Integer> online = context.online(now.isr(), partition);
+        List<Integer> empty = trust.yielding(partition, context.replicas(partition));
         return comparable(partition, now).isEmpty()
-                ? Election.offline(context.replicas(partition), now.isr(), r -> context.isReplicaOnline(r, partition))
-                        .map(leader -> now.newLeaderAndIsr(leader, context.online(now.isr(), partition)))
+                ? Election.offline(context.replicas(partition), online, r -> !empty.contains(r))
+                        .map(leader -> now.newLeaderAndIsr(leader, online))
                 : Optional.empty();
     }
 
@@ -165,7 +167,7 @@ final class LastResortElections {
                 .map(leader -> missing.isEmpty()
                         ? now.newLeaderAndIsr(leader, List.of(leader))
                         : now.newDoubtfulLeader(leader))
-                .map(next -> aboveRestoredLogs(partition, next, reports));
+                .map(next -> aboveLostLogs(partition, now, next, reports));
     }
 
     /**
@@ -182,12 +184,21 @@ final class LastResortElections {
                         .map(LogEnd::brokerId);
     }
 
-    /** The same election, with an epoch that no log has if it is the first after a restore of ZooKeeper. */
-    LeaderAndIsr aboveRestoredLogs(TopicPartition partition, LeaderAndIsr next, List<ReportedLog> reports) {
-        List<LogEnd> ends = reports.stream().map(ReportedLog::end).toList();
-        return trust.isRestored(partition)
-                ? next.withLeaderEpoch(RestoredEpochs.ofElection(next.leaderEpoch(), ends))
-                : next;
+    /**
+     * The same election, with a higher epoch after a loss. The first one after a restore of ZooKeeper needs an epoch that no log has. After
+     * the loss of all complete logs the epoch jumps, because a disk may only be unmounted: its replica must set its tail aside when it
+     * returns, and not delete it.
+     */
+    LeaderAndIsr aboveLostLogs(
+            TopicPartition partition, LeaderAndIsr now, LeaderAndIsr next, List<ReportedLog> reports) {
+        if (trust.isRestored(partition)) {
+            List<LogEnd> ends = reports.stream().map(ReportedLog::end).toList();
+            return next.withLeaderEpoch(RestoredEpochs.ofElection(next.leaderEpoch(), ends));
+        }
+        List<Integer> replicas = context.replicas(partition);
+        boolean lostAll = !trust.yielding(partition, replicas).isEmpty()
+                && candidates(partition, now).stream().allMatch(r -> trust.isUncounted(r, partition));
+        return lostAll ? next.withLeaderEpoch(now.leaderEpoch() + LeaderAndIsr.DOUBTFUL_EPOCH_GAP) : next;
     }
 
     /** The reports of these replicas that still count, in their order. */

@@ -59,7 +59,8 @@ final class PartitionStateMachine {
      *   <li>there is no leader already: see {@link LastResortElections}
      * </ul>
      *
-     * A replica that may have lost records counts as failed.
+     * A replica that may have lost records counts as failed. One whose log is gone also leaves a set that has no leader, unless the logs of
+     * all members are gone.
      */
     List<ControllerRecord> reassess(Collection<TopicPartition> partitions) {
         return changes(partitions, this::reassessed);
@@ -79,7 +80,14 @@ final class PartitionStateMachine {
                             ? Optional.of(now.newLeader(LeaderAndIsr.NO_LEADER))
                             : lastResort.atOnce(partition, now));
         }
-        return next.isEmpty() && hasNewLoss(partition, now) ? Optional.of(now.newEpoch()) : next;
+        return next.or(() -> hasNewLoss(partition, now) ? Optional.of(now.newEpoch()) : Optional.empty())
+                .map(state -> withoutEmpty(partition, state));
+    }
+
+    private LeaderAndIsr withoutEmpty(TopicPartition partition, LeaderAndIsr state) {
+        List<Integer> isr = new ArrayList<>(state.isr());
+        isr.removeAll(trust.yielding(partition, context.replicas(partition)));
+        return isr.isEmpty() ? state : state.withIsr(isr);
     }
 
     /** Takes the leaders from the partitions whose states are from a backup of ZooKeeper, so that their logs are compared. */
@@ -109,14 +117,16 @@ final class PartitionStateMachine {
             return true;
         }
         EligibleReplicas known = trust.eligible(partition);
-        return known != null
-                && known.candidates(context.replicas(partition), now.isr()).stream()
+        return known == null
+                ? trust.yielding(partition, context.replicas(partition)).stream()
+                        .anyMatch(now.isr()::contains)
+                : known.candidates(context.replicas(partition), now.isr()).stream()
                         .anyMatch(r -> trust.hasJustStarted(r, partition) && isOverrated(r, partition, known));
     }
 
     /** Whether the stored standing of a replica is better than its unclean start allows. */
     private boolean isOverrated(int replica, TopicPartition partition, EligibleReplicas known) {
-        return !(trust.lacksLog(replica, partition) ? known.uncounted() : known.unverified()).contains(replica)
+        return !(trust.lacksLog(replica, partition) ? known.empty() : known.unverified()).contains(replica)
                 || (known.killed().contains(replica) && !trust.wasOnlyKilled(replica, partition));
     }
 
@@ -144,7 +154,8 @@ final class PartitionStateMachine {
                 .map(leader -> protocol.isLeaderRecoverySupported()
                         ? now.newRecoveringLeaderAndIsr(leader, List.of(leader))
                         : now.newLeaderAndIsr(leader, List.of(leader)))
-                .map(next -> lastResort.aboveRestoredLogs(partition, next, reports.getOrDefault(partition, List.of())));
+                .map(next ->
+                        lastResort.aboveLostLogs(partition, now, next, reports.getOrDefault(partition, List.of())));
         records.addAll(changes(rest, unclean, true));
         return records;
     }

@@ -116,6 +116,24 @@ public final class ReplicaTrust {
         return withoutLog.contains(new PartitionAndReplica(partition, replica));
     }
 
+    /** The replicas whose log was gone at a start, and that have not been in sync since. */
+    List<Integer> emptyAmong(TopicPartition partition, List<Integer> replicas) {
+        EligibleReplicas known = eligible.get(partition);
+        return replicas.stream()
+                .filter(r -> lacksLog(r, partition)
+                        || (known != null && known.empty().contains(r)))
+                .toList();
+    }
+
+    /**
+     * Returns the empty replicas, which must leave the lead to the other replicas. There are none if no replica has a log, or if one is on
+     * an Apache broker, which cannot report its log for a comparison.
+     */
+    List<Integer> yielding(TopicPartition partition, List<Integer> replicas) {
+        List<Integer> empty = emptyAmong(partition, replicas);
+        return empty.size() < replicas.size() && replicas.stream().allMatch(this::isOurs) ? empty : List.of();
+    }
+
     /** Whether the replica does not count towards the minimum. See {@link EligibleReplicas#uncounted}. */
     boolean isUncounted(int replica, TopicPartition partition) {
         EligibleReplicas known = eligible.get(partition);

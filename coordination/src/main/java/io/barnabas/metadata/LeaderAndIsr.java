@@ -67,6 +67,10 @@ public record LeaderAndIsr(
         return newLeaderAndIsr(leader, isr);
     }
 
+    public LeaderAndIsr withIsr(List<Integer> newIsr) {
+        return new LeaderAndIsr(leader, leaderEpoch, newIsr, leaderRecoveryState, partitionEpoch);
+    }
+
     public LeaderAndIsr withLeaderEpoch(int newLeaderEpoch) {
         return new LeaderAndIsr(leader, newLeaderEpoch, isr, leaderRecoveryState, partitionEpoch);
     }

@@ -45,7 +45,6 @@ class ElectionAdviceTest {
 
         assertEquals("t-0 waits for broker 1 or 2", advice.title());
         assertSays(advice, EMPTY_IS_SAFE, "Broker 3 runs, but was not in sync", "picks broker 3", "offset 400 on");
-        assertSays(advice, "If all of them have lost their data, elect another replica");
         assertOmits(advice, NO_LOSS);
         assertTrue(advice.offersUncleanElection());
     }
@@ -84,8 +83,8 @@ class ElectionAdviceTest {
     void shouldWaitOnlyForEnoughCandidatesThatCount() {
         List<Integer> all = List.of(1, 2, 3);
         Stored stored = stored(List.of(), all, ALL);
-        Stored oneIsEmpty =
-                new Stored(new EligibleReplicas(1, 2, 0, List.of(), all, List.of(2), List.of(), false), ALL);
+        Stored oneIsEmpty = new Stored(
+                new EligibleReplicas(1, 2, 0, List.of(), all, List.of(2), List.of(2), List.of(), false), ALL);
 
         var enough = advise(all, List.of(1, 2), stored);
 
@@ -100,8 +99,8 @@ class ElectionAdviceTest {
 
     @Test
     void shouldNameTheCostOfNotWaitingForALeaderThatStoppedCleanly() {
-        Stored stored =
-                new Stored(new EligibleReplicas(1, 2, 0, List.of(3), List.of(), List.of(), List.of(), true), ALL);
+        Stored stored = new Stored(
+                new EligibleReplicas(1, 2, 0, List.of(3), List.of(), List.of(), List.of(), List.of(), true), ALL);
 
         var advice = advise(List.of(1), List.of(2, 3), stored, new LogEnd(2, 0, 50), new LogEnd(3, 0, 100));
 
@@ -131,7 +130,7 @@ class ElectionAdviceTest {
 
     @Test
     void shouldSayThatAKilledReplicaIsEnoughOnlyIfItsLogIsIntact() {
-        var known = new EligibleReplicas(1, 2, 0, List.of(2), List.of(1), List.of(), List.of(1), false);
+        var known = new EligibleReplicas(1, 2, 0, List.of(2), List.of(1), List.of(), List.of(), List.of(1), false);
 
         var intact = advise(List.of(1), List.of(1), new Stored(known, ALL), new LogEnd(1, 0, 100, true));
         var damaged = advise(List.of(1), List.of(1), new Stored(known, ALL), new LogEnd(1, 0, 100));
@@ -141,11 +140,33 @@ class ElectionAdviceTest {
     }
 
     @Test
-    void shouldWarnOfAnEmptyDiskUnlessLogsAreCompared() {
-        Stored onlyCandidate = stored(List.of(), List.of(), ALL);
+    void shouldAllowAnEmptyDiskForTheOnlyCandidate() {
+        for (Stored stored : List.of(new Stored(null, ALL), stored(List.of(), List.of(), ALL))) {
+            var advice = advise(List.of(1), List.of(3), stored);
+
+            assertSays(advice, EMPTY_IS_SAFE, "most complete log of brokers 1, 2 and 3");
+            assertOmits(advice, EMPTY_DESTROYS);
+        }
+    }
+
+    @Test
+    void shouldWaitForAllReplicasIfTheLastInSyncOneIsEmpty() {
+        Stored stored = new Stored(EligibleReplicas.afterLossOfLogs(1, List.of(1, 2, 3), List.of(1)), ALL);
+
+        var advice = advise(List.of(1), List.of(1, 3), stored, new LogEnd(1, -1, 0), new LogEnd(3, 0, 400));
+
+        assertEquals("t-0 waits for broker 2", advice.title());
+        assertSays(advice, "Broker 1 runs, but has started without its log", "Broker 3 runs, but was not in sync");
+        assertSays(advice, "picks broker 3", "offset 400 on");
+        assertTrue(advice.offersUncleanElection());
+    }
+
+    @Test
+    void shouldWarnOfAnEmptyDiskIfABrokerIsApaches() {
+        Stored apacheReplica = new Stored(null, Set.of(1, 3, 4));
         Stored apacheCandidate = stored(List.of(), List.of(2), Set.of(1, 3, 4));
         Stored apacheController = stored(List.of(2), List.of(), Set.of(1, 2, 3));
-        for (Stored stored : List.of(new Stored(null, ALL), onlyCandidate, apacheCandidate, apacheController)) {
+        for (Stored stored : List.of(apacheReplica, apacheCandidate, apacheController)) {
             var advice = advise(List.of(1), List.of(3), stored);
 
             assertEquals("t-0 waits for broker 1", advice.title());

@@ -51,6 +51,7 @@ public final class EligibleReplicasZNode {
         json.put("eligible", replicas.eligible());
         json.put("unverified", replicas.unverified());
         json.put("uncounted", replicas.uncounted());
+        json.put("empty", replicas.empty());
         json.put("killed", replicas.killed());
         json.put("awaits_leader", replicas.awaitsLeader());
         return Json.bytes(json);
@@ -71,6 +72,7 @@ public final class EligibleReplicasZNode {
                 fields.integers("unverified"),
                 // Earlier versions did not store why a replica is unverified.
                 fields.integers(fields.has("uncounted") ? "uncounted" : "unverified"),
+                fields.has("empty") ? fields.integers("empty") : List.of(),
                 fields.has("killed") ? fields.integers("killed") : List.of(),
                 fields.has("awaits_leader") && fields.flag("awaits_leader"));
     }

@@ -178,8 +178,8 @@ public final class BrokerProblems {
     private DescribedProblem failedDirectories() {
         DescribedProblem problem = problem(
                 ProblemKind.FAILED_DIRECTORIES,
-                "Their replicas are offline until the broker's next start. Repair the disk. Replace it only while all"
-                        + " partitions have a leader: see \"A lost disk or machine\" in docs/storage.md.");
+                "Their replicas are offline until the broker's next start. Repair the disk, or replace it:"
+                        + " see \"A lost disk or machine\" in docs/storage.md.");
         logs.logDirs().stream().filter(LogDir::isOffline).forEach(dir -> add(problem, "", dir.path() + " has failed."));
         return problem;
     }

@@ -207,9 +207,10 @@ final class PartitionProblems {
 
     /** Explains the risk of a broker that returns without its data while some of its partitions have no leader. */
     static String costOfEmptyReplicas(int withoutLeader) {
-        return "It holds " + partitions(withoutLeader) + " without a leader. With min.insync.replicas=1, or"
-                + " with Apache Kafka's brokers, an empty replica can become the leader, and the other replicas then"
-                + " delete all their messages. The advice for each partition says whether that applies.";
+        return "It holds " + partitions(withoutLeader)
+                + " without a leader. Messages that only this broker has would be lost."
+                + " With Apache Kafka's brokers, an empty replica can even become the leader, and the other replicas"
+                + " then delete all their messages. The advice for each partition says whether that applies.";
     }
 
     private void addReplicasThatCatchUp() {

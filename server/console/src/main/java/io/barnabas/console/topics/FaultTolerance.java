@@ -88,7 +88,7 @@ public final class FaultTolerance {
                     true,
                     "Some partitions have no leader",
                     "Nobody can read or write them. "
-                            + (stopped.isEmpty() ? "" : "Start " + stopped + ", but not with an empty disk. ")
+                            + (stopped.isEmpty() ? "" : "Start " + stopped + ". ")
                             + "The overview says which brokers the first of them wait for, and what an unclean election"
                             + " would lose. So does this command, with the brokers' zookeeper.connect:",
                     commands.of("kafka-doctor", "--topic " + topic + " --zookeeper HOST:PORT"));

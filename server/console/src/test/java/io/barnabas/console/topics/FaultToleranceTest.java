@@ -49,7 +49,7 @@ class FaultToleranceTest {
         "1 2 3, 1,     2, 0, 0, acks=all cannot write",
         "1 2 4, 1 2,   1, 1, 1, broker 4 have caught up",
         "4 2 3, 4,     1, 0, 0, have no leader",
-        "4 2 3, 4,     2, 0, 0, 'Start broker 4, but not with an empty disk'",
+        "4 2 3, 4,     2, 0, 0, 'Start broker 4. '",
         "4,     ,      1, 0, 0, Start broker 4",
         "1,     1,     1, 0, 0, only one replica",
         "1 2,   1 2,   2, 0, 1, add-config min.insync.replicas=1",

@@ -22,6 +22,7 @@ public final class Checker {
     private final EventQueue queue;
     private final List<Invariant> invariants;
     private final CommittedNeverChanges committedNeverChanges;
+    private final EmptyReplicasYield emptyReplicas;
     private final ReplicasGiveTheSameTable tables;
     private final CompactedKeepsTheNewest compacted;
     private final StandbysKnowTheStore standbys;
@@ -54,6 +55,7 @@ public final class Checker {
                 new InSyncMeansComplete(histories),
                 new ProducersInOrder(histories),
                 new ControllersAreFenced(histories)));
+        this.emptyReplicas = new EmptyReplicasYield(histories);
         this.tables = new ReplicasGiveTheSameTable(histories);
         invariants.add(tables);
         this.compacted = new CompactedKeepsTheNewest(histories, queue.cleanerTime()::milliseconds);
@@ -205,6 +207,7 @@ public final class Checker {
             return;
         }
         PartitionHistory history = histories.of(log.files().topicId(), partition.topicPartition());
+        emptyReplicas.onState(broker.id(), history, log, last.state, state);
         if (!history.forgiven) {
             Invariant.Replica replica = new Invariant.Replica(broker.id(), history, log, state);
             change(replica, last);

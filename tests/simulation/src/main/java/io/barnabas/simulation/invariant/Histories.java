@@ -207,6 +207,11 @@ public final class Histories {
      */
     public void onPowerLoss(SimBroker broker, Map<PartitionHistory, Long> before) {
         judgeDamage();
+        before.forEach((history, end) -> {
+            if (end > 0 && log(broker.id(), history) == null) {
+                history.withoutLog.add(broker.id());
+            }
+        });
         ends(broker).forEach((history, end) -> {
             if (end < before.get(history)) {
                 history.damaged.merge(broker.id(), before.get(history), Math::max);
@@ -279,6 +284,7 @@ public final class Histories {
             forgive(history);
         }
         if (apacheControls) {
+            history.hadForeignWrite = true;
             history.guarantors = isr.stream().anyMatch(history.damaged::containsKey) ? isr.subList(0, 1) : isr;
         } else if (isr.size() >= Math.min(minIsr, replicas(history).size())) {
             history.guarantors = isr;
