@@ -35,6 +35,7 @@ final class LocalLog {
     private final RollMarkFiles markFiles;
     private final LogGaps gaps;
     private final TxnIndexChecksums checksums;
+    private final SegmentList segmentList;
     private final EmptyBatches emptyBatches;
     private final Object directoryLock = new Object();
     private volatile Path directory;
@@ -64,7 +65,9 @@ final class LocalLog {
             LogTopicId topicId,
             LogSegments segments,
             RollMarkFiles markFiles,
-            TxnIndexChecksums checksums) {
+            TxnIndexChecksums checksums,
+            SegmentList segmentList) {
+        this.segmentList = segmentList;
         this.lock = lock;
         this.checksums = checksums;
         this.markFiles = markFiles;
@@ -201,6 +204,13 @@ final class LocalLog {
         assert holdsLock();
         markFiles.removeUpTo(directory, offset);
         recoveryPoint = offset;
+        writeSegmentList();
+    }
+
+    /** Notes for the next start which segments the log has. */
+    void writeSegmentList() throws IOException {
+        assert holdsLock();
+        segmentList.write(directory, segments, recoveryPoint);
     }
 
     /** Appends with one write. */
@@ -434,6 +444,7 @@ final class LocalLog {
             segment.close();
         }
         writeChecksums();
+        writeSegmentList();
     }
 
     void closeHandlers() throws IOException {

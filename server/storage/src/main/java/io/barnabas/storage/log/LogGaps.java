@@ -11,21 +11,33 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The offsets whose segments another program has removed or emptied. A gap reaches from the base offset of such a segment to the next
- * segment. An empty file marks it, because a restart could not tell it from the work of retention or compaction.
+ * segment. A file marks it, because a restart could not tell it from the work of retention or compaction.
+ *
+ * <p>A gap is <em>skippable</em> if its segment has vanished while the broker was stopped. That is how operators remove a damaged segment,
+ * so the rest of the log is served if no other replica has the records. Only the mark of such a gap has a content.
  */
 final class LogGaps {
     private final LogLock lock;
     private final LogSegments segments;
-    private final NavigableSet<Long> starts = new ConcurrentSkipListSet<>();
+
+    /** The start of each gap, and whether the gap is skippable. */
+    private final NavigableMap<Long, Boolean> starts = new ConcurrentSkipListMap<>();
 
     LogGaps(LogLock lock, LogSegments segments) {
         this.lock = lock;
         this.segments = segments;
+    }
+
+    /** Marks a skippable gap, before the log is loaded. */
+    static void markAtStart(Path directory, long start) throws IOException {
+        Files.writeString(
+                LogFileNames.file(directory, start, LogFileNames.MISSING), "removed while the broker was stopped\n");
     }
 
     /** Reads the marks among the names of a log's files. A segment that the operator has put back ends its gap. */
@@ -35,7 +47,7 @@ final class LogGaps {
             if (start >= 0 && Files.exists(LogFileNames.file(directory, start, LogFileNames.LOG))) {
                 PlatformFiles.deleteIfExists(directory.resolve(name));
             } else if (start >= 0) {
-                starts.add(start);
+                starts.put(start, Files.size(directory.resolve(name)) > 0);
             }
         }
     }
@@ -65,21 +77,38 @@ final class LogGaps {
 
     /** The base offset of the first segment, missing or not. */
     long firstOffset() {
-        return Math.min(segments.first().baseOffset(), starts.isEmpty() ? Long.MAX_VALUE : starts.first());
+        return Math.min(segments.first().baseOffset(), starts.isEmpty() ? Long.MAX_VALUE : starts.firstKey());
     }
 
     void add(Path directory, long start) throws IOException {
         assert lock.isHeldByCurrentThread();
         Files.write(LogFileNames.file(directory, start, LogFileNames.MISSING), new byte[0]);
-        starts.add(start);
+        starts.put(start, false);
+    }
+
+    /** The starts of the skippable gaps, in ascending order. */
+    List<Long> skippable() {
+        return starts.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    boolean areAllSkippableBelow(long offset) {
+        return !starts.headMap(offset).containsValue(false);
+    }
+
+    void remove(Path directory, long start) throws IOException {
+        assert lock.isHeldByCurrentThread();
+        PlatformFiles.deleteIfExists(LogFileNames.file(directory, start, LogFileNames.MISSING));
+        starts.remove(start);
     }
 
     /** Forgets the gaps that lie below the log start offset. */
     void removeBelow(Path directory, long logStartOffset) throws IOException {
         assert lock.isHeldByCurrentThread();
-        while (!starts.isEmpty() && endOf(starts.first()) <= logStartOffset) {
-            PlatformFiles.deleteIfExists(LogFileNames.file(directory, starts.first(), LogFileNames.MISSING));
-            starts.pollFirst();
+        while (!starts.isEmpty() && endOf(starts.firstKey()) <= logStartOffset) {
+            remove(directory, starts.firstKey());
         }
     }
 
@@ -89,7 +118,7 @@ final class LogGaps {
     long truncationPoint(long offset) {
         long point = offset;
         while (isAnyBetween(offset, offset + 1) && isAnyBetween(point - 1, point)) {
-            point = starts.lower(point);
+            point = starts.lowerKey(point);
         }
         return point;
     }
@@ -97,15 +126,14 @@ final class LogGaps {
     /** Forgets the gaps that a truncation has removed. */
     void removeFrom(Path directory, long offset) throws IOException {
         assert lock.isHeldByCurrentThread();
-        while (!starts.isEmpty() && starts.last() >= offset) {
-            PlatformFiles.deleteIfExists(LogFileNames.file(directory, starts.last(), LogFileNames.MISSING));
-            starts.pollLast();
+        while (!starts.isEmpty() && starts.lastKey() >= offset) {
+            remove(directory, starts.lastKey());
         }
     }
 
     /** Whether an offset from {@code from} up to, not including, {@code to} is missing. */
     boolean isAnyBetween(long from, long to) {
-        Long start = starts.lower(to);
+        Long start = starts.lowerKey(to);
         return start != null && from < Math.min(to, endOf(start));
     }
 
@@ -122,7 +150,7 @@ final class LogGaps {
         }
     }
 
-    private long endOf(long start) {
+    long endOf(long start) {
         LogSegment next = segments.higher(start);
         return next == null ? Long.MAX_VALUE : next.baseOffset();
     }

@@ -23,6 +23,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -54,6 +55,7 @@ public final class LogLoader {
     private final LogLock lock;
     private final LogSegments segments = new LogSegments();
     private final TxnIndexChecksums checksums = new TxnIndexChecksums(segments);
+    private final SegmentList segmentList = new SegmentList();
     private final BooleanSupplier cancelled;
     private Checkpoint checkpoint;
     private List<String> names;
@@ -68,6 +70,7 @@ public final class LogLoader {
     private @Nullable TopicKey key;
     private RollMarkFiles markFiles;
     private LogRecovery recovery;
+    private boolean hasLostEnd;
     private IntConsumer progress = remainingSegments -> {};
 
     /**
@@ -145,6 +148,7 @@ public final class LogLoader {
         key = names.contains(TopicKeyFile.NAME)
                 ? keys.open(context.logDir(), context.topicPartition().topic(), directory)
                 : null;
+        findVanishedSegments();
         names = new RecoveryFiles(directory, ident, this::keyOf).settle(names);
         unindexed = loadSegments(names);
         producers = new ProducerState(lock, context, directory, snapshots(names));
@@ -179,6 +183,11 @@ public final class LogLoader {
     /** Whether {@link #finish} has found a loss that a kill of the process does not explain. */
     public boolean hasLostRecords() {
         return recovery.hasLostRecords();
+    }
+
+    /** Whether {@link #begin} has found that the newest segments, or all, have vanished. Such a log is no better than an old copy. */
+    public boolean hasLostEnd() {
+        return hasLostEnd;
     }
 
     /** Sets the listener that {@link #finish} notifies of the number of segments that it still has to recover. */
@@ -279,7 +288,8 @@ public final class LogLoader {
     }
 
     private UnifiedLog assemble(long logEndOffset, boolean wasTiered) throws IOException {
-        LocalLog local = new LocalLog(lock, context, directory, config, topicId, segments, markFiles, checksums);
+        LocalLog local =
+                new LocalLog(lock, context, directory, config, topicId, segments, markFiles, checksums, segmentList);
         local.useKey(key);
         local.gaps().load(directory, names);
         if (names.contains(LogFileNames.EMPTY_BATCHES)) {
@@ -289,6 +299,7 @@ public final class LogLoader {
         }
         long logStartOffset = logStartOffset(local.gaps().firstOffset());
         local.gaps().removeBelow(directory, logStartOffset);
+        local.gaps().removeFrom(directory, logEndOffset);
         markFiles.removeAbove(directory, logEndOffset);
         local.updateLogEndOffset(logEndOffset);
         local.noteUnflushed(recovery.unflushedBytes());
@@ -338,6 +349,7 @@ public final class LogLoader {
         markGaps(indexed, baseOffsets);
         deleteOrphans(names, baseOffsets);
         if (found.isEmpty()) {
+            hasLostEnd = true;
             found.add(
                     LogSegment.create(directory, checkpoint.logStartOffset(), LocalLog.segmentConfig(config, context)));
         }
@@ -392,15 +404,30 @@ public final class LogLoader {
                 .toList();
     }
 
-    /**
-     * Marks the gaps of missing segments. An index between flushed segments shows that its own segment was removed while the broker was
-     * down.
-     */
+    /** Compares the segments with their list. Those that have vanished leave a gap, unless no later segment is left. */
+    private void findVanishedSegments() throws IOException {
+        NavigableSet<Long> vanished = segmentList.readVanished(directory, names);
+        if (vanished.isEmpty()) {
+            return;
+        }
+        NavigableSet<Long> present = LogFileNames.offsets(names, LogFileNames.LOG);
+        for (long offset : vanished) {
+            if (present.higher(offset) == null) {
+                LOG.error("{} The segment at offset {} and all later ones are missing", ident, offset);
+                hasLostEnd = true;
+                break;
+            }
+            LogGaps.markAtStart(directory, offset);
+        }
+        names = LogFileNames.list(directory);
+    }
+
+    /** Marks gaps that no list shows. An index between flushed segments means that its own segment was removed while the broker was down. */
     private void markGaps(Set<Long> indexed, TreeSet<Long> baseOffsets) throws IOException {
         for (long offset : indexed) {
             Long next = baseOffsets.ceiling(offset);
             if (next != null && next > offset && offset > baseOffsets.first() && next <= checkpoint.recoveryPoint()) {
-                Files.write(LogFileNames.file(directory, offset, LogFileNames.MISSING), new byte[0]);
+                LogGaps.markAtStart(directory, offset);
                 names = LogFileNames.list(directory);
             }
         }

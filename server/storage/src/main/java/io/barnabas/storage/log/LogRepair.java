@@ -142,9 +142,9 @@ public final class LogRepair {
         return damaged;
     }
 
-    /** The offset before the first segment with records, if {@link #skipMissingStart} would pass it; otherwise -1. */
+    /** The offset before the first segment with records, if {@link #skipGaps} would pass it; otherwise -1. */
     public long lastOffsetOfMissingStart() {
-        if (!hasGaps() || local.context().isInternal()) {
+        if (!hasGaps()) {
             return -1;
         }
         long first = local.segments().all().stream()
@@ -152,7 +152,15 @@ public final class LogRepair {
                 .findFirst()
                 .orElseGet(local.segments()::last)
                 .baseOffset();
-        return local.gaps().isAnyBetween(offsets.localStartOffset(), first) ? first - 1 : -1;
+        boolean maySkip = !local.context().isInternal() || local.gaps().areAllSkippableBelow(first);
+        return maySkip && local.gaps().isAnyBetween(offsets.localStartOffset(), first) ? first - 1 : -1;
+    }
+
+    /** The last offset of the first gap that {@link #skipGaps} would end; -1 if there is none. */
+    public long lastOffsetOfSkippableGap() {
+        long last = lastOffsetOfMissingStart();
+        List<Long> skippable = local.gaps().skippable();
+        return last >= 0 || skippable.isEmpty() ? last : local.gaps().endOf(skippable.get(0)) - 1;
     }
 
     /**
@@ -161,7 +169,10 @@ public final class LogRepair {
      */
     public boolean lacksOnlyStart() {
         long last = lastOffsetOfMissingStart();
-        return last >= 0 && !local.config().compact() && !local.gaps().isAnyBetween(last + 1, Long.MAX_VALUE);
+        return last >= 0
+                && !local.config().compact()
+                && !local.context().isInternal()
+                && !local.gaps().isAnyBetween(last + 1, Long.MAX_VALUE);
     }
 
     /** Requests the role from the controller again within a second, and then with a growing backoff. */
@@ -170,11 +181,12 @@ public final class LogRepair {
     }
 
     /**
-     * Moves the log start past the oldest segments if they are missing. Not for a coordinator, which needs all its records.
+     * Moves the log start past the oldest segments if they are missing, and ends the other {@link LogGaps skippable} gaps. A coordinator
+     * needs all its records, so its log passes only skippable gaps.
      *
      * @throws ApiException KAFKA_STORAGE_ERROR if the disk fails or is full
      */
-    public void skipMissingStart() {
+    public void skipGaps() {
         lock.lock();
         try {
             long first = lastOffsetOfMissingStart() + 1;
@@ -195,8 +207,16 @@ public final class LogRepair {
                         first);
                 offsets.raiseLogStartOffset(first);
             }
+            for (long start : local.gaps().skippable()) {
+                LOG.warn(
+                        "{} No in-sync replica has the offsets {} to {}. Readers skip them from now on",
+                        local.logIdent(),
+                        start,
+                        local.gaps().endOf(start) - 1);
+                local.gaps().remove(local.directory(), start);
+            }
         } catch (IOException e) {
-            throw local.failed("Error while moving the log start offset of " + local.topicPartition(), e);
+            throw local.failed("Error while skipping the gaps of " + local.topicPartition(), e);
         } finally {
             lock.unlock();
         }
@@ -495,6 +515,7 @@ public final class LogRepair {
             local.logDir().onGap();
         }
         local.removeSegments(List.of(segment));
+        local.writeSegmentList();
         segment.deleteIfExists();
         producers.snapshots().delete(segment.baseOffset());
     }

@@ -58,7 +58,7 @@ final class RecoveryFiles {
     /** Cleans up the directory, and returns the names of the remaining files. */
     List<String> settle(List<String> found) throws IOException {
         names = found;
-        if (names.stream().noneMatch(RecoveryFiles::isUnfinished)) {
+        if (names.stream().noneMatch(name -> isUnfinished(name) && !name.equals(SegmentList.NAME))) {
             return names;
         }
         for (String name : names) {
@@ -67,6 +67,9 @@ final class RecoveryFiles {
                 keys.of(directory.resolve(name));
             }
         }
+        // The list may name segments that are deleted below. After another crash, they would count as missing.
+        PlatformFiles.deleteIfExists(directory.resolve(SegmentList.NAME));
+        names = names.stream().filter(name -> !name.equals(SegmentList.NAME)).toList();
         for (String name : names) {
             long offset = offsetOf(name);
             if (offset >= 0

@@ -57,6 +57,7 @@ final class SegmentDeleter {
 
     private void schedule(List<LogSegment> gone, List<LogSegment> withSnapshots, long delayMs) throws IOException {
         assert local.holdsLock();
+        local.writeSegmentList();
         List<Path> snapshots = new ArrayList<>();
         for (LogSegment segment : withSnapshots) {
             Path snapshot = producers.snapshots().remove(segment.baseOffset()).orElse(null);

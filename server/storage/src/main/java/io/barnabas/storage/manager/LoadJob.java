@@ -67,6 +67,10 @@ final class LoadJob {
         LogLoader loader = loaders.loader(this);
         try {
             loader.begin();
+            if (loader.hasLostEnd()) {
+                hasLostRecords = true;
+                directory.onLostEnd(topicPartition);
+            }
             UnifiedLog log = recover(loader, progress);
             if (!hasLostRecords) {
                 log.repair().onLoadedWithoutLoss();

@@ -46,6 +46,9 @@ final class LogDirLoader {
     /** The logs in which the load has found records missing or damaged. */
     private final Set<TopicPartition> withLoss = ConcurrentHashMap.newKeySet();
 
+    /** Those of them whose newest segments have vanished. For elections, such a log is gone. */
+    private final Set<TopicPartition> withoutEnd = ConcurrentHashMap.newKeySet();
+
     LogDirLoader(LogDir dir, LogCheckpoints checkpoints) {
         this.dir = dir;
         this.checkpoints = checkpoints;
@@ -67,7 +70,8 @@ final class LogDirLoader {
     }
 
     LogDirAtStart atStart() {
-        Set<TopicPartition> logs = Set.copyOf(found);
+        Set<TopicPartition> logs = new HashSet<>(found);
+        logs.removeAll(withoutEnd);
         Set<TopicPartition> intact = new HashSet<>(clean ? logs : Set.of());
         intact.removeAll(withLoss);
         return new LogDirAtStart(dir.toString(), mayHaveLost(), brokerEpoch, intact, logs, run, killedRun);
@@ -76,6 +80,11 @@ final class LogDirLoader {
     /** Records that the recovery of a log has found records missing or damaged. */
     void onLostRecords(TopicPartition tp) {
         withLoss.add(tp);
+    }
+
+    void onLostEnd(TopicPartition tp) {
+        withLoss.add(tp);
+        withoutEnd.add(tp);
     }
 
     /**

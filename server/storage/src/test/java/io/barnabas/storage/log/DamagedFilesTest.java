@@ -68,6 +68,7 @@ class DamagedFilesTest {
             Map.entry(".timeindex", List.of(bit(-10, 0))),
             Map.entry(".txnindex", List.of(bit(9, 0))),
             Map.entry(".snapshot", List.of(bit(-1, 0))),
+            Map.entry(SegmentList.NAME, List.of(bit(19, 0), bit(18, 2))),
             Map.entry("txnindex-checkpoint", List.of(bit(-2, 0))),
             Map.entry("leader-epoch-checkpoint", List.of(bit(-2, 0))),
             Map.entry("partition.metadata", List.of(bit(0, 0))),

@@ -168,7 +168,11 @@ public final class LogFixture {
     }
 
     List<String> files() throws IOException {
-        return LogFileNames.list(directory()).stream().sorted().toList();
+        // The list of segments only has the name of a deleted file.
+        return LogFileNames.list(directory()).stream()
+                .filter(name -> !name.equals(SegmentList.NAME))
+                .sorted()
+                .toList();
     }
 
     /** Runs code that uses the inner state of a log, which needs its lock. */

@@ -100,7 +100,9 @@ class LogLoaderTest {
         // Given a segment that a compaction has emptied. It needs neither an index nor the next snapshot
         Files.write(file(1, LogFileNames.LOG), new byte[0]);
         Files.write(file(1, LogFileNames.TIME_INDEX), new byte[0]);
-        Files.delete(file(1, LogFileNames.INDEX));
+        load(4, 0, true);
+        log.close();
+        Files.deleteIfExists(file(1, LogFileNames.INDEX));
         Files.delete(file(2, LogFileNames.SNAPSHOT));
         long changes = volume.changes();
 
@@ -267,6 +269,7 @@ class LogLoaderTest {
     @CsvSource({"1, 2, true", "1, 1, false", "0, 4, false", "3, 4, false"})
     void shouldTakeAnIndexWithoutItsSegmentForAGapOnlyBetweenFlushedSegments(
             long removed, long recoveryPoint, boolean gap) throws IOException {
+        Files.delete(fixture.directory().resolve(SegmentList.NAME));
         Files.delete(file(removed, LogFileNames.LOG));
         Files.write(file(removed, LogFileNames.TXN_INDEX), new byte[0]);
 

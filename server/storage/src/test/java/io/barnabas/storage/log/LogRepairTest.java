@@ -314,7 +314,7 @@ class LogRepairTest {
 
     @Test
     void shouldSkipAllMissingSegmentsAtTheStart() throws IOException {
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
         assertEquals(0, log.logStartOffset());
 
         Files.delete(file(0, LogFileNames.LOG));
@@ -322,7 +322,7 @@ class LogRepairTest {
         log.repair().check();
         assertEquals(1, log.repair().lastOffsetOfMissingStart());
 
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
         assertEquals(2, log.logStartOffset());
         assertEquals(-1, log.repair().lastOffsetOfMissingStart());
     }
@@ -331,7 +331,7 @@ class LogRepairTest {
     void shouldKeepItsStartIfNoSegmentIsMissing() {
         log.maybeIncrementLogStartOffset(1);
 
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
 
         assertEquals(1, log.logStartOffset());
     }
@@ -346,7 +346,7 @@ class LogRepairTest {
         log.deleteOldSegments();
 
         // When
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
 
         // Then
         assertEquals(1, log.localStartOffset());

@@ -228,7 +228,7 @@ class LogRetentionTest extends FiveSegments {
         fixture.scheduler.runAll();
 
         // Then
-        assertFalse(LogFileNames.list(log.directory()).stream().anyMatch(name -> name.endsWith(".deleted")));
+        assertFalse(LogFileNames.list(log.directory()).stream().anyMatch(name -> name.matches("\\d.*\\.deleted")));
     }
 
     /** Windows cannot rename a directory with open files. */

@@ -133,7 +133,7 @@ class MissingFilesTest {
         restart();
         assertEquals(0, log.logStartOffset());
         expectReadFails(0, FetchIsolation.LOG_END);
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
 
         // Then
         assertEquals(topic.equals("orders") ? 1 : 0, log.logStartOffset());
@@ -157,7 +157,7 @@ class MissingFilesTest {
         start();
         assertTrue(log.repair().hasGaps());
         assertEquals(0, log.logStartOffset());
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
 
         // Then
         assertEquals(start, log.logStartOffset());
@@ -175,7 +175,7 @@ class MissingFilesTest {
 
         // When
         expectReadFails(offset, FetchIsolation.LOG_END);
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
 
         // Then: only a gap in the middle stays
         assertFalse(log.logDir().isOffline());
@@ -206,7 +206,7 @@ class MissingFilesTest {
         // When
         start();
         assertEquals(gap, log.repair().hasGaps());
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
 
         // Then
         assertEquals(start, log.logStartOffset());
@@ -240,7 +240,7 @@ class MissingFilesTest {
         assertThrows(ApiException.class, () -> log.offsetForTimestamp(OffsetQuery.EARLIEST));
         fixture.scheduler.runAll();
         assertThrows(ApiException.class, () -> log.offsetForTimestamp(OffsetQuery.EARLIEST));
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
         assertEquals(1, log.offsetForTimestamp(OffsetQuery.EARLIEST).offset());
     }
 
@@ -346,7 +346,7 @@ class MissingFilesTest {
 
         // When
         expectReadFails(0, FetchIsolation.LOG_END);
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
         assertEquals(Optional.of(ID), new PartitionMetadataFile(log.directory()).read());
         fixture.append(log, 1, 10);
         restart();

@@ -176,6 +176,7 @@ class SegmentReplacementTest {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".cleaned") || name.endsWith(".swap") || name.endsWith(".deleted"))
+                    .filter(name -> !name.equals(SegmentList.NAME))
                     .toList();
         }
     }

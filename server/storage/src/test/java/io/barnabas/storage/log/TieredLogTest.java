@@ -320,7 +320,7 @@ class TieredLogTest extends FiveSegments {
         log.repair().check();
 
         // When
-        log.repair().skipMissingStart();
+        log.repair().skipGaps();
 
         // Then
         assertEquals(0, log.logStartOffset());

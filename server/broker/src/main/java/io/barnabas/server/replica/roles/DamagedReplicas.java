@@ -164,7 +164,7 @@ public final class DamagedReplicas {
                     .allMatch(Response.DAMAGED::equals);
             long limitMs = allLackIt ? GRACE_MS : RETURN_MS;
             if (role.replicas().size() == 1 || (waitedMs >= limitMs && !inSync.contains(Response.NONE))) {
-                repair.skipMissingStart();
+                repair.skipGaps();
             }
         } else {
             aloneSinceMs.remove(repair);
@@ -179,28 +179,30 @@ public final class DamagedReplicas {
         surveys.put(repair, next);
         for (int broker : role.replicas()) {
             if (broker != brokerId) {
-                var unused = query(broker, tp, repair.lastOffsetOfMissingStart(), role)
-                        .thenAccept(answer -> {
-                            next.responses().put(broker, answer);
-                            boolean matters = answer != Response.DAMAGED || repair.lastOffsetOfMissingStart() >= 0;
-                            if (matters && answer != known.of(broker)) {
-                                repair.requestRole();
-                            }
-                        });
+                var unused = query(broker, tp, repair, role).thenAccept(answer -> {
+                    next.responses().put(broker, answer);
+                    boolean matters = answer != Response.DAMAGED || repair.lastOffsetOfSkippableGap() >= 0;
+                    if (matters && answer != known.of(broker)) {
+                        repair.requestRole();
+                    }
+                });
             }
         }
     }
 
-    private CompletableFuture<Response> query(
-            int broker, TopicPartition tp, long missingOffset, LeaderAndIsrState role) {
+    private CompletableFuture<Response> query(int broker, TopicPartition tp, LogRepair repair, LeaderAndIsrState role) {
+        long missingOffset = repair.lastOffsetOfSkippableGap();
+        boolean isStart = repair.lastOffsetOfMissingStart() >= 0;
         Others replicas = requireNonNull(others);
         return replicas.isWhole(broker, tp).thenCompose(whole -> {
             // Outside the ISR, a log without gaps may be empty.
             if (missingOffset < 0 || (whole && role.isr().contains(broker))) {
                 return CompletableFuture.completedFuture(whole ? Response.WHOLE : Response.DAMAGED);
             }
-            return replicas.hasOffset(broker, tp, missingOffset)
-                    .thenApply(has -> has ? Response.STARTS_EARLIER : Response.DAMAGED);
+            // Only the starts of logs have an order. Two replicas with different later gaps would pass the lead back
+            // and forth.
+            Response better = isStart ? Response.STARTS_EARLIER : whole ? Response.WHOLE : Response.DAMAGED;
+            return replicas.hasOffset(broker, tp, missingOffset).thenApply(has -> has ? better : Response.DAMAGED);
         });
     }
 

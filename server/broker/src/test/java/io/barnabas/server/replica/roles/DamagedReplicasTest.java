@@ -1,6 +1,7 @@
 package io.barnabas.server.replica.roles;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,6 +44,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The roles of broker 0, whose compacted log has lost the first of its three records. */
 class DamagedReplicasTest implements DamagedReplicas.Others {
@@ -198,6 +201,32 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
 
         // When / Then
         assertEquals(0, sendState(1, 1).logEndOffset());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, false", "true, true, true", "false, false, true"})
+    void shouldSkipASegmentThatHasVanishedDuringAStopUnlessAnotherReplicaMayBringIt(
+            boolean runs, boolean hasRecords, boolean waits) throws IOException {
+        // Given
+        UnifiedLog log = manager.getLog(TP).orElseThrow();
+        log.truncateFullyAndStartAt(0);
+        appendThree(log);
+        restartWithoutCompaction();
+        manager.close();
+        Files.delete(log.logSegments().get(1).logFile());
+        start();
+        otherRuns = runs;
+        otherHasStart = hasRecords;
+        log = manager.getLog(TP).orElseThrow();
+
+        // When / Then
+        for (; nowMs < DamagedReplicas.RETURN_MS; nowMs += DamagedReplicas.GRACE_MS / 2) {
+            sendState(0, 0);
+            assertEquals(waits || nowMs < DamagedReplicas.GRACE_MS, log.hasGaps());
+        }
+        sendState(0, 0);
+        assertFalse(log.hasGaps());
+        assertEquals(0, log.logStartOffset());
     }
 
     @Test

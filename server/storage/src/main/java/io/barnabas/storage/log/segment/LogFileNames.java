@@ -25,7 +25,7 @@ public final class LogFileNames {
     /** An empty file whose offset is the end of a segment that is rolled but not flushed. Apache Kafka ignores it. */
     public static final String UNFLUSHED = ".unflushed";
 
-    /** An empty file in the place of a segment that another program has removed. Apache Kafka ignores it. */
+    /** A file in the place of a segment that another program has removed. Apache Kafka ignores it. */
     public static final String MISSING = ".missing";
 
     /** An empty file in a log that is copied anew, and is incomplete below the file's offset. Apache Kafka ignores it. */
