@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * because the fixed thresholds of the broker's protections are chosen for those.
  */
 final class HarmlessScenario {
-    private static final int SESSION_TIMEOUT_MS = 18_000;
+    static final int SESSION_TIMEOUT_MS = 18_000;
     private static final int TIMEOUT_MS = 30_000;
     static final Map<String, String> DEFAULT_TIMEOUTS = Map.of(
             "zookeeper.session.timeout.ms", Integer.toString(SESSION_TIMEOUT_MS),

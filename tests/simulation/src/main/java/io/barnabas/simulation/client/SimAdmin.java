@@ -10,6 +10,7 @@ import io.barnabas.common.message.ControlledShutdownResponseData;
 import io.barnabas.common.message.CreateTopicsRequestData;
 import io.barnabas.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import io.barnabas.common.message.CreateTopicsRequestData.CreatableTopic;
+import io.barnabas.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import io.barnabas.common.message.CreateTopicsResponseData;
 import io.barnabas.common.message.DeleteTopicsRequestData;
 import io.barnabas.common.message.DeleteTopicsRequestData.DeleteTopicState;
@@ -22,6 +23,7 @@ import io.barnabas.simulation.world.SimNetwork;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * An admin client that creates the topics. During the faults, it also creates and deletes other topics and reassigns replicas. It
@@ -97,8 +99,15 @@ public final class SimAdmin extends SimClient {
 
     /** Creates a topic with these replicas for each partition. */
     public void create(String topic, List<List<Integer>> replicas) {
+        create(topic, replicas, Map.of());
+    }
+
+    /** The settings reach ZooKeeper and the controller. The simulated logs need them from {@code SimBroker.setTopicSettings} too. */
+    public void create(String topic, List<List<Integer>> replicas, Map<String, String> settings) {
         CreatableTopic wanted =
                 new CreatableTopic().setName(topic).setNumPartitions(-1).setReplicationFactor((short) -1);
+        settings.forEach((key, value) ->
+                wanted.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         replicas.forEach(ids -> wanted.assignments()
                 .add(new CreatableReplicaAssignment()
                         .setPartitionIndex(wanted.assignments().size())
