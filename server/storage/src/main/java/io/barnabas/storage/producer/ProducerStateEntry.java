@@ -40,8 +40,6 @@ public final class ProducerStateEntry {
 
     /** Whether a marker has dropped the batches. In transaction version 2 each does, and the next transaction brings them back. */
     private boolean hasLostBatches;
-    /** Whether it has sent a batch with an old timestamp since the last check for expiry. A time would take 8 more bytes. */
-    private boolean hasSentOldRecords;
 
     private int coordinatorEpoch;
     private long lastTimestamp;
@@ -101,22 +99,13 @@ public final class ProducerStateEntry {
         return coordinatorEpoch;
     }
 
-    /** Timestamp of the last batch or marker, in ms; -1 for none. */
+    /** Timestamp of the last batch or marker, or the broker's time in place of one that is far off, in ms; -1 for none. */
     public long lastTimestamp() {
         return lastTimestamp;
     }
 
     void setLastTimestamp(long timestamp) {
         lastTimestamp = timestamp;
-        hasSentOldRecords = false;
-    }
-
-    void onOldRecordsSent() {
-        hasSentOldRecords = true;
-    }
-
-    boolean hasSentOldRecords() {
-        return hasSentOldRecords;
     }
 
     /** The first offset of the open transaction, if there is one. */

@@ -190,13 +190,14 @@ public final class ProducerStateManager {
 
     /**
      * Records that a replayed batch has just come from its producer. Producers expire by their timestamps. So Apache forgets one that sends
-     * old records at each check, and stores its next retry twice. A transaction keeps its producer, and its marker has the broker's time.
+     * old records at each check and each start, and stores its next retry twice. Such a producer therefore gets the broker's time, which
+     * the snapshots keep. A transaction keeps its producer, and its marker has the broker's time.
      */
     public void onSent(RecordBatch batch, long nowMs) {
         if (batch.hasProducerId()
                 && !batch.isTransactional()
                 && batch.maxTimestamp() < nowMs - producerIdExpirationMs.getAsInt() / 2) {
-            producers.update(batch.producerId(), ProducerStateEntry::onOldRecordsSent);
+            producers.update(batch.producerId(), entry -> entry.setLastTimestamp(nowMs));
         }
     }
 
@@ -269,7 +270,7 @@ public final class ProducerStateManager {
         List<ProducerStateEntry> entries = producers.all();
         for (ProducerStateEntry entry : entries) {
             // Clients choose the timestamps. With Apache, a producer with one in the future takes heap for ever.
-            if (entry.hasSentOldRecords() || entry.lastTimestamp() > nowMs + producerIdExpirationMs.getAsInt()) {
+            if (entry.lastTimestamp() > nowMs + producerIdExpirationMs.getAsInt()) {
                 entry.setLastTimestamp(nowMs);
             } else if (isExpired(entry, expiryTimeMs)) {
                 expired.add(entry);

@@ -89,6 +89,26 @@ class LogRetentionTest extends FiveSegments {
         assertEquals(0, log.activeProducers().size());
     }
 
+    @Test
+    void shouldStoreARetryOfOldRecordsOnceAfterACleanRestart() throws IOException {
+        // Given
+        long threeDaysAgo = fixture.now - TimeUnit.DAYS.toMillis(3);
+        log.appendAsLeader(LogFixture.idempotent(8, 0, 1, threeDaysAgo), 5);
+        log.close();
+
+        // When
+        fixture.now += TimeUnit.HOURS.toMillis(23);
+        log = fixture.loadClean(Map.of(), 6);
+        log.removeExpiredProducers();
+
+        // Then
+        assertTrue(log.appendAsLeader(LogFixture.idempotent(8, 0, 1, threeDaysAgo), 5)
+                .duplicate());
+        fixture.now += TimeUnit.HOURS.toMillis(1);
+        log.removeExpiredProducers();
+        assertEquals(0, log.activeProducers().size());
+    }
+
     @ParameterizedTest
     @CsvSource({"5, 6", "6, 5"})
     void shouldKeepAProducerOfOldRecordsOnAFollowerUnlessItCatchesUp(long leaderHighWatermark, int producers) {
