@@ -102,6 +102,7 @@ public final class CoreFeatures {
             this.context = context;
             this.leaders = context.brokerClient(Permissions.BROKER_LIST_OFFSETS_ID);
             replicas.setOtherReplicas(new OtherReplicas(leaders));
+            replicas.setStoredLeaders(context.coordination()::storedLeaderAndIsr);
             this.strays = new StrayLogs(
                     context.brokerId(),
                     logs,

@@ -15,6 +15,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordinator.common.CoordinatorMemory;
+import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.partition.Offline;
 import io.barnabas.partition.Partition;
@@ -56,6 +57,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -63,6 +65,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -296,6 +299,11 @@ public final class ReplicaManager {
     /** Sets the access to other replicas for a replica whose log lacks segments. Call before the first role. */
     public void setOtherReplicas(OtherReplicas others) {
         damaged.setOthers(others);
+    }
+
+    /** See {@link ReplicaReader#setStoredLeaders}. Call before the first role. */
+    public void setStoredLeaders(Function<TopicPartition, CompletableFuture<LeaderAndIsr>> source) {
+        reader.setStoredLeaders(source);
     }
 
     /**

@@ -120,7 +120,9 @@ public abstract class FetchOperation {
             AwaitedFollowers awaitedFollowers,
             RequestTimer timer) {
         Wait wait = nextWait(reader, reads);
-        if (wait == null) {
+        if (wait == null && LeadershipWait.isNeeded(reads)) {
+            new LeadershipWait(loop, counter, timer, reads, () -> respondLater(reader, reads)).await(reader);
+        } else if (wait == null) {
             respond(reader, reads);
         } else {
             pastWaits |= 1 << wait.ordinal();
@@ -181,6 +183,15 @@ public abstract class FetchOperation {
         onComplete(reads);
         // After the response, because a partition becomes idle only if the fetcher has been sent its offsets.
         subscription.end(this, wanted, reads);
+    }
+
+    private void respondLater(ReplicaReader reader, PartitionRead[] reads) {
+        try {
+            respond(reader, reads);
+        } catch (RuntimeException | Error e) {
+            abort();
+            throw e;
+        }
     }
 
     /** Ends a failed fetch in its subscription, which would otherwise stay in the wait lists forever. */

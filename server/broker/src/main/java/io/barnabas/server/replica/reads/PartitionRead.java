@@ -1,6 +1,8 @@
 package io.barnabas.server.replica.reads;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.Leader;
 import io.barnabas.partition.LogReadInfo;
 import io.barnabas.storage.log.FetchDataInfo;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ public sealed interface PartitionRead {
 
     /** Whether the fetcher should get a response at once, even without records. */
     default boolean isUrgent() {
-        return this instanceof Failed || this instanceof MovedToTier;
+        return this instanceof Failed || this instanceof MovedToTier || this instanceof PastEnd;
     }
 
     /** Bytes of records. */
@@ -72,6 +74,17 @@ public sealed interface PartitionRead {
 
     /** An error that the fetcher gets at once. */
     record Failed(Errors error) implements PartitionRead {}
+
+    /**
+     * A consumer's offset is past the end of this leader's log. If another broker has taken over unnoticed, the offset may be valid there,
+     * and OFFSET_OUT_OF_RANGE would make the consumer reset it. So the error is retriable unless the leadership is confirmed.
+     */
+    record PastEnd(TopicPartition partition, Leader leader) implements PartitionRead {
+        @Override
+        public Errors error() {
+            return Errors.NOT_LEADER_OR_FOLLOWER;
+        }
+    }
 
     /** Tiered storage cannot provide the records now. Consumers retry at once, so the error waits like an empty result (KAFKA-19599). */
     record FailedInTier(Errors error) implements PartitionRead {}

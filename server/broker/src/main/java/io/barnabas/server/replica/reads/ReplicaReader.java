@@ -5,6 +5,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.LogReadInfo;
 import io.barnabas.partition.Partition;
@@ -17,11 +18,14 @@ import io.barnabas.server.replica.reads.PartitionRead.Failed;
 import io.barnabas.server.replica.reads.PartitionRead.FailedInTier;
 import io.barnabas.server.replica.reads.PartitionRead.Found;
 import io.barnabas.server.replica.reads.PartitionRead.MovedToTier;
+import io.barnabas.server.replica.reads.PartitionRead.PastEnd;
 import io.barnabas.server.replica.traffic.BrokerTraffic;
 import io.barnabas.server.replica.traffic.TrafficMetric;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +36,9 @@ public final class ReplicaReader {
     /** The result of {@link #readableBytes} while the records are being prepared. */
     static final int NOT_READY = -1;
 
+    /** The replica id of a consumer. Tools that examine a replica send -2. */
+    private static final int CONSUMER_ID = -1;
+
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaReader.class);
 
     private final PartitionRegistry partitions;
@@ -40,6 +47,8 @@ public final class ReplicaReader {
     private final ReplicationQuotaManager leaderQuota;
     private final LongSupplier clockNs;
     private final BrokerTraffic traffic;
+    private volatile Function<TopicPartition, CompletableFuture<LeaderAndIsr>> storedLeaders =
+            partition -> new CompletableFuture<>();
 
     /**
      * @param rackAware whether consumers are sent to replicas in their own rack (KIP-392)
@@ -206,6 +215,7 @@ public final class ReplicaReader {
             return switch (e.error()) {
                 case OFFSET_MOVED_TO_TIERED_STORAGE ->
                     new MovedToTier(partition.log().logStartOffset());
+                case OFFSET_OUT_OF_RANGE -> outOfRange(partition, position);
                 case UNKNOWN_SERVER_ERROR, REPLICA_NOT_AVAILABLE ->
                     isOnlyRemote(partition, position) ? new FailedInTier(e.error()) : new Failed(e.error());
                 default -> new Failed(e.error());
@@ -220,6 +230,33 @@ public final class ReplicaReader {
             return new Failed(
                     e instanceof CorruptRecordException ? Errors.CORRUPT_MESSAGE : Errors.UNKNOWN_SERVER_ERROR);
         }
+    }
+
+    /** Only the current leader can tell a consumer that the partition ends before its offset. An only replica has no successor. */
+    private static PartitionRead outOfRange(Partition partition, FetchPartition position) {
+        if (position.replicaId() != CONSUMER_ID
+                || position.fetchOffset() < partition.log().logStartOffset()) {
+            return new Failed(Errors.OFFSET_OUT_OF_RANGE);
+        }
+        if (!(partition.state() instanceof Leader leader)) {
+            return new Failed(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
+        return leader.followers().isEmpty()
+                ? new Failed(Errors.OFFSET_OUT_OF_RANGE)
+                : new PastEnd(partition.topicPartition(), leader);
+    }
+
+    /** Sets the source of a partition's leader in the store. It must see all changes from before its call. */
+    public void setStoredLeaders(Function<TopicPartition, CompletableFuture<LeaderAndIsr>> source) {
+        storedLeaders = source;
+    }
+
+    /** Asks the store whether the leadership of a read has lasted until now. */
+    CompletableFuture<Boolean> stillLeads(PastEnd read) {
+        return storedLeaders
+                .apply(read.partition())
+                .thenApply(stored -> stored.leader() == read.leader().leaderId()
+                        && stored.leaderEpoch() == read.leader().leaderEpoch());
     }
 
     private static boolean isOnlyRemote(Partition partition, FetchPartition position) {
