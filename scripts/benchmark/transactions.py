@@ -33,9 +33,6 @@ def run(bench):
         bench.products.append(kraft)
     bench.start_brokers()
     for product in bench.products:
-        if isinstance(product, Barnabas):
-            loads.timed([product.home / "bin/kafka-features.sh", "--bootstrap-server", product.bootstrap,
-                         "upgrade", "--feature", "transaction.version=2"])
         loads.create_topic(product, TOPIC, PARTITIONS)
     with loads.dialog(Apache("kraft-loader", bench.work, libs), "TransactionLoad") as load:
         for producers, warm_up in LOADS:

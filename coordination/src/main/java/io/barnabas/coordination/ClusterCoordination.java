@@ -25,9 +25,11 @@ public interface ClusterCoordination extends AutoCloseable {
     /**
      * The cluster id, created if the cluster has none yet. Blocks, at most zookeeper.connection.timeout.ms.
      *
+     * @param firstLevels the levels of the features, as they are stored. They are written together with a new id, so that no broker sees
+     *     the cluster without them, and no other cluster gets them
      * @throws CoordinationException when the store does not answer
      */
-    String clusterId();
+    String clusterId(Map<String, String> firstLevels);
 
     /**
      * Generates an unused broker id: reservedBrokerMaxId + n. Blocks for at most zookeeper.connection.timeout.ms.

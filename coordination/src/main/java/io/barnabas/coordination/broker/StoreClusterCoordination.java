@@ -42,11 +42,13 @@ import io.barnabas.coordination.store.StoredElections;
 import io.barnabas.coordination.znode.BrokerSequenceIdZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
+import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.LogDirEventNotificationZNode;
 import io.barnabas.coordination.znode.PersistentZNodes;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
+import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LeaderlessPartition;
@@ -115,17 +117,24 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     }
 
     @Override
-    public String clusterId() {
+    public String clusterId(Map<String, String> firstLevels) {
         return await(StoreFutures.repeatIfUnanswered(() -> ClusterRoot.clusterId(store)
-                .thenCompose(id -> id.isPresent() ? CompletableFuture.completedFuture(id) : createClusterId())
+                .thenCompose(
+                        id -> id.isPresent() ? CompletableFuture.completedFuture(id) : createClusterId(firstLevels))
                 .thenApply(Optional::orElseThrow)));
     }
 
-    private CompletableFuture<Optional<String>> createClusterId() {
-        String clusterId = environment.uuids().get().toString();
-        return StoreFutures.createMissing(store, List.of(ClusterIdZNode.PARENT))
-                .thenCompose(nothing -> StoreFutures.orElse(
-                        store.multi(List.of(Write.create(ClusterIdZNode.PATH, ClusterIdZNode.encode(clusterId)))),
+    private CompletableFuture<Optional<String>> createClusterId(Map<String, String> firstLevels) {
+        Write id = Write.create(
+                ClusterIdZNode.PATH,
+                ClusterIdZNode.encode(environment.uuids().get().toString()));
+        String levelsPath = ConfigZNode.path(ConfigEntity.features());
+        Write levels = Write.create(levelsPath, ConfigZNode.encode(firstLevels));
+        return StoreFutures.createMissing(
+                        store, List.of(ClusterIdZNode.PARENT, ConfigZNode.typePath(ConfigEntity.FEATURES)))
+                .thenCompose(nothing -> store.exists(levelsPath, null))
+                .thenCompose(stored -> StoreFutures.orElse(
+                        store.multi(stored.isPresent() || firstLevels.isEmpty() ? List.of(id) : List.of(id, levels)),
                         Code.NODE_EXISTS,
                         List.of()))
                 // Another broker may have been faster. The stored value counts.

@@ -121,13 +121,13 @@ class CoordinationFaultsTest {
         ClusterCoordination cluster = connect(store);
         clusters.add(cluster);
         loseWrites.accept(2);
-        String clusterId = cluster.clusterId();
+        String clusterId = cluster.clusterId(Map.of("epoch", "1"));
         loseWrites.accept(2);
         int brokerId = cluster.generateBrokerId(1000);
 
         // Then
         assertTrue(server.dump().keySet().containsAll(PersistentZNodes.paths()));
-        assertEquals(clusterId, cluster.clusterId());
+        assertEquals(clusterId, cluster.clusterId(Map.of()));
         assertEquals(isDone ? 1003 : 1001, brokerId);
     }
 

@@ -96,7 +96,10 @@ abstract class SharedStateContract extends ClusterFixture {
         ClusterCoordination one = join(connect(), new NoRegistrationMemory());
         ClusterCoordination two = join(connect(), new NoRegistrationMemory());
 
-        assertEquals(one.clusterId(), two.clusterId());
+        assertEquals(one.clusterId(Map.of("epoch", "1")), two.clusterId(Map.of("epoch", "2")));
+        assertEquals(
+                Map.of("epoch", "1"),
+                two.configStore().read(ConfigEntity.features()).join());
         assertEquals(1001, one.generateBrokerId(1000));
         assertEquals(1002, two.generateBrokerId(1000));
     }

@@ -22,6 +22,7 @@ import io.barnabas.server.config.keys.LogCleanerConfigs;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.handler.Auditor;
+import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.network.SocketServer;
 import io.barnabas.server.network.listener.SocketServerBindException;
@@ -170,7 +171,7 @@ public final class KafkaServer {
         try {
             BrokerIdentity identity = BrokerIdentity.remembered(config.logDirs());
             coordination = BrokerCoordination.connect(config, identity, time, monitoring.metrics());
-            String clusterId = coordination.clusterId();
+            String clusterId = coordination.clusterId(FeatureLevels.ofNewCluster(config));
             LOG.info("Cluster ID = {}", clusterId);
             identity.throwIfOtherCluster(clusterId);
             time.start(coordination::storeTimeMs, threads.scheduler());

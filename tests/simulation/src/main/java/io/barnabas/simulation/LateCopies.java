@@ -32,7 +32,8 @@ import java.util.Set;
  * Repeats transactional requests later, mostly during a later transaction of their producer. A copy stands for an attempt that
  * was delayed in the network while its retry succeeded. It goes to all brokers, so it reaches the former and the present leader.
  *
- * <p>Version 1 cannot tell the transactions of one epoch apart (KAFKA-17754). So its copies wait for the next epoch.
+ * <p>Version 1 cannot tell the transactions of one epoch apart (KAFKA-17754). A copy comes on a new connection, so the broker cannot
+ * either, and the copies of version 1 wait for the next epoch.
  */
 final class LateCopies {
     private static final Set<ApiKeys> APIS = EnumSet.of(

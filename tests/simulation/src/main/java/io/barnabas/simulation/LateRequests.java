@@ -17,7 +17,7 @@ import java.util.Set;
  * Stalls connections at a Produce request, as a lost packet does. The producer abandons the connection, and the request
  * arrives after its retry or after the end of its transaction. Chance alone would almost never choose the worst moment,
  * so a late request arrives together with the next transaction marker, at a broker that is busy for a while.
- * The requests of Kafka 4's groups can be late too, and then arrive after later ones of their member.
+ * EndTxn and the requests of Kafka 4's groups can be late too, and then arrive after later ones of their client.
  */
 final class LateRequests {
     private static final int STALLS_ONE_IN = 40;
@@ -26,6 +26,7 @@ final class LateRequests {
     private static final int MAX_BUSY_NS = 400_000_000;
 
     private static final Set<ApiKeys> LATE_APIS = EnumSet.of(
+            ApiKeys.END_TXN,
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,
             ApiKeys.SHARE_GROUP_HEARTBEAT,
             ApiKeys.SHARE_FETCH,

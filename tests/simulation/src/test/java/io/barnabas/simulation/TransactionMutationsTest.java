@@ -134,7 +134,7 @@ class TransactionMutationsTest {
         Mutations.expect("MarkersFollowDecisions", withOldEpoch, 6, 16);
     }
 
-    /** The hole in the protocol that version 2 closes (KAFKA-17754). The brokers are unchanged, and these seeds have only old clients. */
+    /** The hole that only version 2 closes (KAFKA-17754): a late copy on a new connection. These seeds have only old clients. */
     @Test
     void shouldNoticeThatALateEndTxnTearsTransactionsOfVersion1() {
         Hooks lateEnds = new Hooks() {

@@ -18,6 +18,8 @@ final class Warnings {
             "The settings of topics are lost, such as retention, cleanup.policy and min.insync.replicas.",
             "The dynamic settings of brokers and groups are lost, also the default of barnabas.encryption.",
             "The preferred leaders, the levels of features and the balancer's orders are lost.",
+            "transaction.version is off. If it was on, as in a cluster that Barnabas has created, run this when all brokers"
+                    + " are back: bin/kafka-features.sh --bootstrap-server HOST:PORT upgrade --feature transaction.version=2",
             "All erasures are forgotten, and open ones do not finish. Request them again.");
 
     private Warnings() {}

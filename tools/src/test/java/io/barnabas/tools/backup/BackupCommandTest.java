@@ -251,6 +251,17 @@ class BackupCommandTest {
     }
 
     @Test
+    void shouldPrintTheCommandThatSetsTheTransactionVersionAfterARebuild() throws Exception {
+        String inventory = save(1, false, List.of(log("t", 0, 0, 1)));
+
+        String plan = run(0, fresh, "--rebuild", "--brokers", "1", "--inventories", inventory);
+
+        assertTrue(
+                plan.contains("kafka-features.sh --bootstrap-server HOST:PORT upgrade --feature transaction.version=2"),
+                plan);
+    }
+
+    @Test
     void shouldConfirmRestoredSettingsAndKeepThoseThatWereSetMeanwhile() throws Exception {
         // Given
         backUp();

@@ -13,6 +13,7 @@ import io.barnabas.server.levels.FeatureLevels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -34,6 +35,17 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
      * hyphens.
      */
     private static final Pattern CLIENT_INFORMATION = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
+
+    /**
+     * The releases 1.19 to 1.21.5 of franz-go. With transaction version 2, they skip an abort after a refused write or an unanswered commit,
+     * and are then fenced.
+     */
+    private static final Pattern FAULTY_FRANZ_GO = Pattern.compile("v1\\.(19\\.\\d+|20\\.\\d+|21\\.[0-5])(-.*)?");
+
+    private static final String FRANZ_GO = "kgo";
+    /** The last versions before transaction version 2. Hiding the feature is not enough, because franz-go 1.19.0 looks only at these. */
+    private static final Map<ApiKeys, Integer> LAST_OF_VERSION_1 =
+            Map.of(ApiKeys.PRODUCE, 11, ApiKeys.END_TXN, 4, ApiKeys.TXN_OFFSET_COMMIT, 4);
 
     private final List<ApiVersion> served;
     private final List<ApiVersion> servedToOthers;
@@ -88,7 +100,12 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
             context.onClientInformation(
                     new ClientInformation(request.clientSoftwareName(), request.clientSoftwareVersion()));
             boolean own = request.clientSoftwareName().equals(ApiKeys.OWN_CLIENT_SOFTWARE);
-            context.respond(response(context.apiVersion(), own ? served : servedToOthers));
+            ApiVersionsResponseData response = response(context.apiVersion(), own ? served : servedToOthers);
+            if (request.clientSoftwareName().equals(FRANZ_GO)
+                    && FAULTY_FRANZ_GO.matcher(request.clientSoftwareVersion()).matches()) {
+                hideTransactionVersion2(response);
+            }
+            context.respond(response);
         } else {
             context.respond(new ApiVersionsResponseData().setErrorCode(Errors.INVALID_REQUEST.code()));
         }
@@ -115,6 +132,19 @@ public final class ApiVersionsHandler implements RequestHandler<ApiVersionsReque
             }
         }
         return response;
+    }
+
+    private static void hideTransactionVersion2(ApiVersionsResponseData response) {
+        response.finalizedFeatures()
+                .removeIf(feature -> feature.name().equals(ClusterFeature.TRANSACTIONS.featureName()));
+        response.setApiKeys(response.apiKeys().stream()
+                .map(api -> new ApiVersion()
+                        .setApiKey(api.apiKey())
+                        .setMinVersion(api.minVersion())
+                        .setMaxVersion(LAST_OF_VERSION_1
+                                .getOrDefault(ApiKeys.forId(api.apiKey()), (int) api.maxVersion())
+                                .shortValue()))
+                .toList());
     }
 
     private static boolean isValid(String clientInformation) {

@@ -44,7 +44,10 @@ public enum ClusterFeature {
         return groupType;
     }
 
-    /** Whether it comes on without an operator. Transactions do not, because producers would use them without being asked to. */
+    /**
+     * Whether it comes on without an operator in an existing cluster. Transactions do not, because producers would use them without being
+     * asked to, and fail after a rollback. Only a {@linkplain FeatureLevels#ofNewCluster new cluster} starts with them.
+     */
     boolean isAutomatic() {
         return this != TRANSACTIONS;
     }

@@ -1,5 +1,6 @@
 package io.barnabas.server.levels;
 
+import io.barnabas.server.config.KafkaConfig;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param levels a feature that is missing has never been on. One with level 0 was disabled
  * @param epoch increases with every change; 0 before the first
- * @param transactionsEpoch the epoch at which {@code transaction.version} was last set; 0 if it never was
+ * @param transactionsEpoch the epoch at which {@code transaction.version} was last set; 0 if it has had its level since the cluster's creation
  * @param transactionsTimeMs the time of that, ms since 1970. The epoch can be later, because it never falls after a clock was ahead
  * @param transactionsObstacle the reason why a broker has switched {@code transaction.version} off; null once an operator has set it
  */
@@ -29,6 +30,17 @@ public record FeatureLevels(
 
     public short of(ClusterFeature feature) {
         return levels.getOrDefault(feature, (short) 0);
+    }
+
+    /**
+     * Returns what to store for a cluster that a broker with these settings creates. It has no {@link #transactionsEpoch}, because no
+     * producer has seen another level.
+     */
+    public static Map<String, String> ofNewCluster(KafkaConfig config) {
+        ClusterFeature transactions = ClusterFeature.TRANSACTIONS;
+        return transactions.isOfferedWith(config)
+                ? new TreeMap<>(Map.of(EPOCH, "1", transactions.featureName(), Short.toString(transactions.maxLevel())))
+                : Map.of();
     }
 
     /**

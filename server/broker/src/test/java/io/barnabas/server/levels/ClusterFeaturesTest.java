@@ -71,6 +71,7 @@ class ClusterFeaturesTest {
     };
     private final MetadataCache metadata = new MetadataCache();
     private final List<AutoCloseable> open = new ArrayList<>();
+    private boolean createsCluster;
 
     private record Started(ClusterCoordination coordination, ClusterFeatures features) {
         boolean isOn() {
@@ -139,6 +140,9 @@ class ClusterFeaturesTest {
                         new Metrics()),
                 new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
         open.add(coordination);
+        if (createsCluster) {
+            coordination.clusterId(FeatureLevels.ofNewCluster(config));
+        }
         coordination
                 .registerBroker(registration(id), new BrokerStart(1, List.of(), ClusterFeature.offeredWith(config)))
                 .join();
@@ -252,6 +256,32 @@ class ClusterFeaturesTest {
         assertTrue(second.refusal().contains("kafka-features.sh upgrade --feature group.version=1"));
         assertNull(second.update(1, 1));
         assertTrue(first.isOn());
+    }
+
+    @Test
+    void shouldStartANewClusterWithTransactionVersion2UntilABrokerOfApacheJoins() throws Exception {
+        // When / Then
+        createsCluster = true;
+        Started broker = start(1);
+        assertEquals(2, broker.features().levels().of(TRANSACTIONS));
+
+        // When / Then
+        startApache(2);
+        announce(1, 2);
+        assertEquals("broker 2 runs Apache Kafka", broker.features().levels().transactionsObstacle());
+        assertFalse(start(3).features().isOn(TRANSACTIONS));
+    }
+
+    @Test
+    void shouldKeepTheLevelOfAClusterThatABrokerWithoutTheFeatureHasCreated() {
+        createsCluster = true;
+        Started old = start(1, "inter.broker.protocol.version=3.4");
+        old.coordination().close();
+
+        FeatureLevels levels = start(1).features().levels();
+
+        assertEquals(0, levels.of(TRANSACTIONS));
+        assertNull(levels.transactionsObstacle());
     }
 
     @Test

@@ -61,7 +61,8 @@ class TransactionRecordsContractTest {
 
                         @Override
                         public void close() {}
-                    }),
+                    },
+                    0),
             5000,
             bug -> {
                 throw bug;

@@ -47,7 +47,7 @@ final class EndTxnProxy implements AutoCloseable {
         holdsNext.set(true);
     }
 
-    /** Delivers the EndTxn that was held back, and returns the broker's answer. */
+    /** Delivers the EndTxn that was held back on a new connection, and returns the broker's answer. */
     Errors release() throws IOException {
         try (Socket broker = new Socket(LOOPBACK, brokerPort)) {
             broker.setSoTimeout(60_000);

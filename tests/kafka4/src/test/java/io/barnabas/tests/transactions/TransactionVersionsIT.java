@@ -87,7 +87,7 @@ class TransactionVersionsIT {
         }
     }
 
-    /** Shows the hole in the old protocol, and so that the next test can fail. */
+    /** Shows what remains of the hole in the old protocol, a delayed request on a new connection, and so that the next test can fail. */
     @Test
     void shouldCommitHalfOfTheNextTransactionWithVersion1() throws Exception {
         // Given

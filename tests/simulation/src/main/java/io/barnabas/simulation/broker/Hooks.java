@@ -65,7 +65,7 @@ public interface Hooks {
         return true;
     }
 
-    /** The requests of transaction version 1 that are repeated within their epoch. That version has no defense against it. */
+    /** The requests of transaction version 1 that are repeated within their epoch. That version has no defense against a copy on a new connection. */
     default Set<ApiKeys> exposedRequests() {
         return Set.of();
     }

@@ -27,6 +27,7 @@ import io.barnabas.server.config.TopicConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.handler.RequestObserver;
+import io.barnabas.server.levels.FeatureLevels;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.security.AclAuthorizer;
 import io.barnabas.server.security.Authorizer;
@@ -325,7 +326,8 @@ public final class SimBroker {
                         config.topicDefaults().replicationFactor(),
                         true,
                         (topic, overrides) -> TopicConfigs.validate(config, overrides)));
-        broker = new Broker(id, coordination.clusterId(), BrokerConfigs.of(config), ports());
+        broker = new Broker(
+                id, coordination.clusterId(FeatureLevels.ofNewCluster(config)), BrokerConfigs.of(config), ports());
         CompletableFuture<Void> quotas = broker.loadClientQuotas();
         session.begin();
         if (masterKey == null) {

@@ -97,8 +97,9 @@ class StreamsIT {
                     Feed feed = new Feed(seed, cluster.bootstrap())) {
                 admin.awaitBrokers(1, 2, 3);
                 createTopics(admin, releases);
-                if (version2) {
-                    admin.setTransactionVersion2(true);
+                // A new cluster has version 2.
+                if (PRODUCT == Product.BARNABAS && !version2) {
+                    admin.setTransactionVersion2(false);
                 }
                 feed.customers();
                 releases.forEach(release -> subjects.add(Subject.of(work, release, cluster.bootstrap())));

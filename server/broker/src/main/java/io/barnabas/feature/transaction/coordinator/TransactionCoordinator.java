@@ -36,6 +36,7 @@ import io.barnabas.server.coordinator.runtime.ShardMeters;
 import io.barnabas.server.coordinator.runtime.ShardResponses;
 import io.barnabas.server.coordinator.runtime.ShardSettings;
 import io.barnabas.server.coordinator.runtime.ShardThreads;
+import io.barnabas.server.link.ConnectionNumbers;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
 import java.util.ArrayList;
@@ -101,7 +102,12 @@ public final class TransactionCoordinator {
                 memory);
         this.shards = new CoordinatorShards<>(
                 (partition, epoch, timer) -> new TransactionShard(
-                        transactionConfig, partition, epoch, timer, markersOf(partition.partition())),
+                        transactionConfig,
+                        partition,
+                        epoch,
+                        timer,
+                        markersOf(partition.partition()),
+                        ConnectionNumbers.next()),
                 new RecordSerde(TransactionRecords::newKey, TransactionRecords::newValue),
                 new ShardSettings<>(
                         new TransactionLoadReporter<>(brokerId, TransactionShard::size),
@@ -249,22 +255,43 @@ public final class TransactionCoordinator {
     }
 
     /**
-     * Adds partitions to a transaction, with the errors of {@link TransactionShard#addPartitions}. In version 2, it waits a moment
-     * for an earlier change of the transactional id, because the producer has no request of its own that it could repeat soon.
+     * Adds partitions to a transaction of version 1, with the errors of {@link TransactionShard#addPartitions}.
+     *
+     * @param connection the number of the connection on which the producer has asked
      */
-    public void addPartitions(
+    public void addForProducer(
             String transactionalId,
             ProducerIdAndEpoch producer,
-            TransactionVersion version,
+            long connection,
             List<TopicPartition> partitions,
             Consumer<Errors> reply) {
-        Function<TransactionShard, CoordinatorResult> add =
-                shard -> shard.addPartitions(nowMs(), transactionalId, producer, version, partitions, reply);
-        if (version == TransactionVersion.V2) {
-            runWhenFree(transactionalId, threads.time().nanoseconds(), add, reply);
-        } else {
-            run(transactionalId, add, reply);
-        }
+        run(
+                transactionalId,
+                shard -> shard.addPartitions(
+                        nowMs(),
+                        transactionalId,
+                        producer,
+                        TransactionVersion.V1,
+                        partitions,
+                        shard.notingConnection(transactionalId, connection, reply)),
+                reply);
+    }
+
+    /**
+     * Adds partitions to a transaction of version 2, for their leader. It waits a moment for an earlier change of the transactional id,
+     * because the producer has no request of its own that it could repeat soon.
+     */
+    public void addForLeader(
+            String transactionalId,
+            ProducerIdAndEpoch producer,
+            List<TopicPartition> partitions,
+            Consumer<Errors> reply) {
+        runWhenFree(
+                transactionalId,
+                threads.time().nanoseconds(),
+                shard -> shard.addPartitions(
+                        nowMs(), transactionalId, producer, TransactionVersion.V2, partitions, reply),
+                reply);
     }
 
     private void runWhenFree(

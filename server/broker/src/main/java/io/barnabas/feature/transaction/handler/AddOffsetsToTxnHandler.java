@@ -9,7 +9,6 @@ import io.barnabas.common.message.AddOffsetsToTxnResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
@@ -63,10 +62,10 @@ public final class AddOffsetsToTxnHandler implements RequestHandler<AddOffsetsTo
         }
         TopicPartition offsets =
                 new TopicPartition(InternalTopics.GROUP_METADATA, groups.partitionFor(request.groupId()));
-        coordinator.addPartitions(
+        coordinator.addForProducer(
                 transactionalId,
                 new ProducerIdAndEpoch(request.producerId(), request.producerEpoch()),
-                TransactionVersion.V1,
+                context.connectionNumber(),
                 List.of(offsets),
                 reply);
     }

@@ -16,7 +16,6 @@ import io.barnabas.common.message.AddPartitionsToTxnResponseData.AddPartitionsTo
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.server.coordinator.runtime.ShardResponses;
@@ -69,7 +68,7 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
                 return;
             }
             respond(
-                    version,
+                    context,
                     only,
                     writable(context, only.topics()),
                     topics ->
@@ -85,7 +84,7 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
             int index = i;
             AddPartitionsToTxnTransaction each = transactions.get(i);
             respond(
-                    version,
+                    context,
                     each,
                     topic -> true,
                     topics -> responses.set(
@@ -113,10 +112,11 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
     }
 
     private void respond(
-            short version,
+            RequestContext context,
             AddPartitionsToTxnTransaction transaction,
             Predicate<String> writable,
             Consumer<List<AddPartitionsToTxnTopicResult>> reply) {
+        short version = context.apiVersion();
         Consumer<Errors> replyAll = error -> {
             Errors known = TransactionErrors.knownTo(version, error);
             reply.accept(topics(transaction.topics(), partition -> known));
@@ -142,9 +142,10 @@ public final class AddPartitionsToTxnHandler implements RequestHandler<AddPartit
                             partitions,
                             errors -> reply.accept(topics(transaction.topics(), errors::get))),
                     replyAll);
+        } else if (version < FIRST_BATCHED) {
+            coordinator.addForProducer(transactionalId, producer, context.connectionNumber(), partitions, replyAll);
         } else {
-            TransactionVersion used = version < FIRST_BATCHED ? TransactionVersion.V1 : TransactionVersion.V2;
-            coordinator.addPartitions(transactionalId, producer, used, partitions, replyAll);
+            coordinator.addForLeader(transactionalId, producer, partitions, replyAll);
         }
     }
 

@@ -7,6 +7,7 @@ import io.barnabas.common.message.EndTxnResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.rules.EndTransactionRequest;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
@@ -53,10 +54,19 @@ public final class EndTxnHandler implements RequestHandler<EndTxnRequestData> {
         }
         ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
         if (context.apiVersion() < FIRST_VERSION_THAT_RAISES_EPOCH) {
+            long connection = context.connectionNumber();
             coordinator.run(
                     transactionalId,
-                    shard -> shard.endTransaction(
-                            coordinator.nowMs(), transactionalId, producer, request.committed(), reply),
+                    shard -> shard.isLateEnd(transactionalId, producer, connection)
+                            // After an error, a client that still uses the connection could retry on it for ever.
+                            ? CoordinatorResult.respond(
+                                    () -> context.closeConnection("its EndTxn may belong to an earlier transaction"))
+                            : shard.endTransaction(
+                                    coordinator.nowMs(),
+                                    transactionalId,
+                                    producer,
+                                    request.committed(),
+                                    shard.notingConnection(transactionalId, connection, reply)),
                     reply);
             return;
         }

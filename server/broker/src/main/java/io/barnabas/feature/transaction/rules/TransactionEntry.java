@@ -20,11 +20,18 @@ final class TransactionEntry {
     /** Whether a partition has refused the marker because it knows a later transaction. */
     private boolean outdated;
 
+    /** The number of the newest connection on which a request of the producer was accepted in its current epoch; 0 if there is none. */
+    private long newestConnection;
+
     TransactionEntry(TransactionMetadata metadata) {
+        this.metadata = metadata;
         onRecord(metadata);
     }
 
     void onRecord(TransactionMetadata written) {
+        if (!written.producer().equals(metadata.producer())) {
+            newestConnection = 0;
+        }
         metadata = written;
         uncommitted = true;
         newProducer = false;
@@ -54,6 +61,15 @@ final class TransactionEntry {
 
     void onCommitted() {
         uncommitted = false;
+    }
+
+    long newestConnection() {
+        return newestConnection;
+    }
+
+    /** Keeps the highest number, so that one delayed request does not clear the way for another. */
+    void onConnectionUsed(long connection) {
+        newestConnection = Math.max(newestConnection, connection);
     }
 
     ProducerIdAndEpoch former() {

@@ -24,6 +24,7 @@ public final class TransactionShard implements CoordinatorShard {
     /** The longest wait of {@link #waitIfBusy}. Apache Kafka 4 retries for as long by default. */
     public static final long MAX_WAIT_MS = 100;
 
+    private final long firstConnection;
     private final ShardMemory memory;
     private final Transactions transactions;
     private final TransactionWaits waits;
@@ -39,13 +40,16 @@ public final class TransactionShard implements CoordinatorShard {
      * @param partition the shard's partition of {@code __transaction_state}, for log lines
      * @param coordinatorEpoch the first leader epoch of this term
      * @param markers where markers go out during this term
+     * @param firstConnection the connections that the broker has accepted before this term have lower numbers
      */
     public TransactionShard(
             TransactionConfig config,
             TopicPartition partition,
             int coordinatorEpoch,
             CoordinatorTimer timer,
-            TransactionMarkers markers) {
+            TransactionMarkers markers,
+            long firstConnection) {
+        this.firstConnection = firstConnection;
         TransactionLogger log = new TransactionLogger(config.brokerId());
         this.memory = new ShardMemory(config.memory(), text -> log.warn("{}", text));
         this.transactions = new Transactions(memory);
@@ -71,6 +75,9 @@ public final class TransactionShard implements CoordinatorShard {
             entry.onCommitted();
             if (entry.state().isPrepare()) {
                 ends.onPrepared(entry.metadata().transactionalId());
+            } else if (entry.state() == TransactionState.ONGOING) {
+                // It may have begun at another coordinator, after the producer had abandoned a connection to this one.
+                entry.onConnectionUsed(firstConnection);
             }
         }
     }
@@ -126,6 +133,32 @@ public final class TransactionShard implements CoordinatorShard {
             Collection<TopicPartition> asked,
             Consumer<Map<TopicPartition, Errors>> reply) {
         return partitions.verify(nowMs, transactionalId, producer, asked, reply);
+    }
+
+    /**
+     * Wraps the reply to a request of version 1 that the producer itself has sent, so that {@link #isLateEnd} learns the connection if the
+     * request succeeds. A refused request must not count, because any client can send one.
+     */
+    public Consumer<Errors> notingConnection(String transactionalId, long connection, Consumer<Errors> reply) {
+        return error -> {
+            TransactionEntry entry = error == Errors.NONE ? transactions.find(transactionalId) : null;
+            if (entry != null) {
+                entry.onConnectionUsed(connection);
+            }
+            reply.accept(error);
+        };
+    }
+
+    /**
+     * Whether an EndTxn of version 1 may belong to an earlier transaction than the open one. Its epoch cannot tell (KAFKA-17754). But a
+     * producer retries on a new connection, and begins the next transaction there, so the delayed attempt has an older connection.
+     */
+    public boolean isLateEnd(String transactionalId, ProducerIdAndEpoch producer, long connection) {
+        TransactionEntry entry = transactions.find(transactionalId);
+        return entry != null
+                && entry.state() == TransactionState.ONGOING
+                && entry.metadata().producer().equals(producer)
+                && connection < entry.newestConnection();
     }
 
     /**

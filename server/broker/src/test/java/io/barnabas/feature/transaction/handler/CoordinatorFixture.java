@@ -84,11 +84,23 @@ final class CoordinatorFixture implements ProducerIdAllocator {
 
     /** Makes this broker the leader of the topic's partition. No follower ever fetches. */
     void lead(String topic, Integer... isr) {
+        lead(topic, 0, List.of(isr));
+    }
+
+    /** Makes this broker the leader in an epoch before which another broker may have led. */
+    void leadAgainAfterAnother(String topic) {
+        lead(topic, 2, List.of(0));
+    }
+
+    private void lead(String topic, int leaderEpoch, List<Integer> isr) {
         LeaderAndIsrTopicState role = new LeaderAndIsrTopicState()
                 .setTopicName(topic)
                 .setTopicId(new Uuid(1, topic.hashCode()))
-                .setPartitionStates(List.of(
-                        new LeaderAndIsrPartitionState().setIsr(List.of(isr)).setReplicas(List.of(isr))));
+                .setPartitionStates(List.of(new LeaderAndIsrPartitionState()
+                        .setLeaderEpoch(leaderEpoch)
+                        .setPartitionEpoch(leaderEpoch)
+                        .setIsr(isr)
+                        .setReplicas(isr)));
         replicas.becomeLeaderOrFollower(new LeaderAndIsrRequestData().setTopicStates(List.of(role)), (short) 7);
         links.loop.run();
     }

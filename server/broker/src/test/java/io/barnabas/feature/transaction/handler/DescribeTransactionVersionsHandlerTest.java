@@ -16,6 +16,7 @@ import io.barnabas.server.levels.FeatureLevels;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class DescribeTransactionVersionsHandlerTest {
@@ -42,12 +43,12 @@ class DescribeTransactionVersionsHandlerTest {
     }
 
     private void begin(String id, TransactionVersion version) {
-        fixture.coordinator.addPartitions(
+        Consumer<Errors> reply = error -> assertEquals(Errors.NONE, error);
+        List<TopicPartition> partitions = List.of(new TopicPartition("orders", 0));
+        fixture.coordinator.run(
                 id,
-                PRODUCER,
-                version,
-                List.of(new TopicPartition("orders", 0)),
-                error -> assertEquals(Errors.NONE, error));
+                shard -> shard.addPartitions(fixture.coordinator.nowMs(), id, PRODUCER, version, partitions, reply),
+                reply);
     }
 
     private void switchOff() {

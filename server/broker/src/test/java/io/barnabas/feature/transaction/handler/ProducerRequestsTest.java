@@ -1,6 +1,8 @@
 package io.barnabas.feature.transaction.handler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.message.AddOffsetsToTxnRequestData;
@@ -23,6 +25,7 @@ import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.group.rules.common.GroupRequest;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.levels.FeatureLevels;
+import io.barnabas.server.link.ConnectionNumbers;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -128,6 +131,60 @@ class ProducerRequestsTest {
 
         // The hash code of the group "g" is 103, and the topic has 50 partitions.
         assertEquals(state + " __consumer_offsets[3] bills[0] orders[0]", fixture.describe("tx"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void shouldNotEndATransactionOnAnOlderConnectionThanItsProducerHasUsed(boolean commit, boolean withOffsets) {
+        // Given
+        FakeContext delayed = on(1, endContext(4));
+        if (withOffsets) {
+            addOffsets(on(2, offsetsContext(4)), "tx");
+        } else {
+            add(on(2, addContext(3)), "tx", "orders");
+        }
+        add(on(1, addContext(3)), "tx", "bills");
+
+        // When
+        sendEnd(delayed, "tx", commit);
+
+        // Then
+        assertNotNull(delayed.closeReason);
+        assertTrue(fixture.describe("tx").startsWith("Ongoing"));
+        assertEquals(Errors.NONE, end(on(2, endContext(4)), "tx", !commit));
+    }
+
+    @Test
+    void shouldCountOnlyTheConnectionsOfRequestsThatWereAcceptedFromTheProducer() {
+        add(on(1, addContext(3)), "tx", "orders");
+
+        add(on(2, addContext(3).deniedOn("tx")), "tx", "bills");
+        add(on(3, addContext(3)), "tx", "missing");
+        init(on(4, initContext(5)), "tx", 100, 7);
+        sendAsBroker(on(5, addContext(4)), transaction("tx", "orders").setVerifyOnly(true));
+        sendAsBroker(on(6, addContext(4)), transaction("tx", "orders"));
+
+        assertEquals(Errors.NONE, end(on(1, endContext(4)), "tx", true));
+    }
+
+    @Test
+    void shouldEndATransactionOfAnotherCoordinatorOnlyOnANewConnection() {
+        // Given
+        FakeContext delayed = on(ConnectionNumbers.next(), endContext(4));
+        add(on(delayed.connectionNumber, addContext(3)), "tx", "orders");
+        fixture.leadAgainAfterAnother("__transaction_state");
+
+        // When
+        sendEnd(delayed, "tx", true);
+
+        // Then
+        assertEquals("Ongoing orders[0]", fixture.describe("tx"));
+        assertEquals(Errors.NONE, end(on(ConnectionNumbers.next(), endContext(4)), "tx", false));
+    }
+
+    private static FakeContext on(long connection, FakeContext context) {
+        context.connectionNumber = connection;
+        return context;
     }
 
     @ParameterizedTest
@@ -339,12 +396,15 @@ class ProducerRequestsTest {
     }
 
     private Errors end(FakeContext context, String transactionalId, boolean commit) {
+        EndTxnResponseData response = sendEnd(context, transactionalId, commit).response();
+        return Errors.forCode(response.errorCode());
+    }
+
+    private FakeContext sendEnd(FakeContext context, String transactionalId, boolean commit) {
         var request = new EndTxnRequestData()
                 .setTransactionalId(transactionalId)
                 .setProducerId(100)
                 .setCommitted(commit);
-        EndTxnResponseData response = context.handledBy(new EndTxnHandler(fixture.coordinator), request)
-                .response();
-        return Errors.forCode(response.errorCode());
+        return context.handledBy(new EndTxnHandler(fixture.coordinator), request);
     }
 }

@@ -88,7 +88,8 @@ final class TransactionWorld implements CoordinatorLog, CoordinatorClock {
                                 public void close() {
                                     closedTerms++;
                                 }
-                            });
+                            },
+                            0);
                 },
                 COMMIT_TIMEOUT_MS,
                 bug -> {

@@ -140,9 +140,10 @@ class ExactlyOnceIT {
         try (ZooKeeperEnsemble zooKeeper = ZooKeeperEnsemble.started(work, 1);
                 BrokerCluster cluster = logs.of(new BrokerCluster(work, zooKeeper, 3, settings));
                 ClusterAdmin admin = new ClusterAdmin(cluster.start(PRODUCT))) {
-            if (version2) {
-                admin.awaitBrokers(1, 2, 3);
-                admin.setTransactionVersion2(true);
+            admin.awaitBrokers(1, 2, 3);
+            // A new cluster has version 2.
+            if (PRODUCT == Product.BARNABAS && !version2) {
+                admin.setTransactionVersion2(false);
             }
             List<String> topics;
             try (Pipeline pipeline = Pipeline.ofAllLibraries(work, cluster, admin, PER_SECOND)) {

@@ -117,7 +117,6 @@ class KRaftExportClusterIT {
         configure(3, "barnabas.tier.url=" + store.toUri()).start(Product.BARNABAS);
         groups.put("shipping", "consumer");
         cluster.admin.create(ORDERS, 3, 3, Map.of());
-        cluster.admin.setTransactionVersion2(true);
         setForGroup("shipping", "consumer.session.timeout.ms", "50000");
         setForGroup("workers", "share.auto.offset.reset", "earliest");
         Events.write(bootstrap(), ORDERS, 0, STEP, "none");

@@ -128,7 +128,7 @@ class KRaftMigrationIT {
     private void prepareRollback() {
         // This member commits nothing, so the offsets that must survive are those of Kafka 4's protocol.
         assertReadsInvoices("classic", 0, 0);
-        String disable = "disable --feature group.version --feature share.version";
+        String disable = "disable --feature group.version --feature share.version --feature transaction.version";
         assertSucceeds(Installation.start(work, "kafka-features.sh", withBootstrap(disable)));
     }
 

@@ -89,6 +89,8 @@ class MixedClusterIT {
                 admin = opened;
                 admin.awaitBrokers(1, 2, 3);
                 assertEquals(1, admin.controller(), "the first to start is the controller");
+                // A cluster that Barnabas has created loses the feature when Apache Kafka joins.
+                admin.awaitFeature("transaction.version", level -> level == 0);
                 underLoad(first);
             }
             cluster.terminate();
