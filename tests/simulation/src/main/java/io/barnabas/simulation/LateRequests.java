@@ -17,16 +17,17 @@ import java.util.Set;
  * Stalls connections at a Produce request, as a lost packet does. The producer abandons the connection, and the request
  * arrives after its retry or after the end of its transaction. Chance alone would almost never choose the worst moment,
  * so a late request arrives together with the next transaction marker, at a broker that is busy for a while.
- * EndTxn and the requests of Kafka 4's groups can be late too, and then arrive after later ones of their client.
+ * A late EndTxn arrives soon after its producer's next write.
+ * The requests of Kafka 4's groups can be late too, and then arrive after later ones of their member.
  */
 final class LateRequests {
     private static final int STALLS_ONE_IN = 40;
     private static final int STALLS_IN_TRANSACTION_ONE_IN = 8;
     private static final int MAX_STALL_MS = 6_000;
+    private static final int MAX_END_DELAY_MS = 40;
     private static final int MAX_BUSY_NS = 400_000_000;
 
     private static final Set<ApiKeys> LATE_APIS = EnumSet.of(
-            ApiKeys.END_TXN,
             ApiKeys.CONSUMER_GROUP_HEARTBEAT,
             ApiKeys.SHARE_GROUP_HEARTBEAT,
             ApiKeys.SHARE_FETCH,
@@ -37,6 +38,8 @@ final class LateRequests {
     private final boolean often;
     private final LateCopies copies;
     private final List<SimConnection> stalled = new ArrayList<>();
+    /** Those of the stalled connections that hold an EndTxn. */
+    private final List<SimConnection> ending = new ArrayList<>();
 
     /**
      * @param often whether far more batches of transactions stall
@@ -63,9 +66,16 @@ final class LateRequests {
         boolean chosen = copies != null && copies.onSending(connection, frame);
         if (frame.apiKey() == ApiKeys.WRITE_TXN_MARKERS.id) {
             for (SimConnection late : List.copyOf(stalled)) {
-                if (!late.isOpen() && late.serverNode() == connection.serverNode()) {
+                if (!late.isOpen() && late.serverNode() == connection.serverNode() && !ending.contains(late)) {
                     late.keepServerBusy(queue.random().nextInt(MAX_BUSY_NS));
                     resume(late);
+                }
+            }
+        }
+        if (frame.apiKey() == ApiKeys.PRODUCE.id) {
+            for (SimConnection late : List.copyOf(ending)) {
+                if (!late.isOpen() && late.client() == connection.client()) {
+                    queue.afterMs(queue.random().nextInt(MAX_END_DELAY_MS), "late EndTxn", () -> resume(late));
                 }
             }
         }
@@ -73,12 +83,21 @@ final class LateRequests {
             queue.note("the " + connection + " stalls");
             stalled.add(connection);
             connection.stall();
-            queue.afterMs(queue.random().nextInt(MAX_STALL_MS), "end of a stall", () -> resume(connection));
+            boolean isEnd = !chosen && frame.apiKey() == ApiKeys.END_TXN.id;
+            if (isEnd) {
+                ending.add(connection);
+            }
+            int stallMs = isEnd ? MAX_STALL_MS : queue.random().nextInt(MAX_STALL_MS);
+            queue.afterMs(stallMs, "end of a stall", () -> resume(connection));
         }
     }
 
     /** Prefers a batch that can find its transaction open already. */
     private boolean stalls(Frame frame) {
+        if (frame.apiKey() == ApiKeys.END_TXN.id) {
+            // With copies, they decide which of these requests are late.
+            return copies == null && queue.random().nextInt(STALLS_IN_TRANSACTION_ONE_IN) == 0;
+        }
         if (frame.apiKey() != ApiKeys.PRODUCE.id) {
             return LATE_APIS.contains(ApiKeys.forId(frame.apiKey()))
                     && queue.random().nextInt(STALLS_ONE_IN) == 0;
@@ -95,6 +114,7 @@ final class LateRequests {
     }
 
     private void resume(SimConnection connection) {
+        ending.remove(connection);
         if (stalled.remove(connection)) {
             queue.note("the requests of the " + (connection.isOpen() ? "" : "abandoned ") + connection + " go on");
             connection.resume();
