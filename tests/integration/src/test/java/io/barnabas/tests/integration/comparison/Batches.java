@@ -94,7 +94,9 @@ final class Batches {
             case 5 -> change(batch, COUNT, batch.getInt(COUNT) + choices.oneOf(-1, 1, 100_000, -1_000));
             case 6 -> change(batch, LAST_OFFSET_DELTA, choices.oneOf(-1, 0, 1, 5, Integer.MAX_VALUE));
             case 7 -> {
-                batch.putLong(FIRST_TIMESTAMP, choices.oneOf(1_000L, FIRST_TIME - 5));
+                // For a producer of very old records, our DescribeProducers shows the broker's time.
+                long old = good.firstBatch().hasProducerId() ? FIRST_TIME - 60_000 : 1_000L;
+                batch.putLong(FIRST_TIMESTAMP, choices.oneOf(old, FIRST_TIME - 5));
                 seal(batch);
             }
             case 8 -> {
