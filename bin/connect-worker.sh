@@ -60,6 +60,19 @@ if [[ -n $admin && -n $(setting 'rest\.extension\.classes') && ! $admin =~ $loca
     "or name one listener that is on localhost or has admin.listeners.https.ssl.client.auth=required." >&2
   overrides=$'\n\n'admin.listeners=
 fi
+
+# Apache's runtime does not know the placeholder for the installation's data/.
+offsets=$(setting 'offset\.storage\.file\.filename')
+# shellcheck disable=SC2016
+placeholder='${barnabas.data}'
+if [[ $offsets = "$placeholder"* ]]; then
+  if ! { mkdir -p "$base_dir/data" && chmod 700 "$base_dir/data" && [ -w "$base_dir/data" ]; } 2> /dev/null; then
+    echo "$base_dir/data cannot be written by this user. Give the user that directory, or change the line" \
+      "offset.storage.file.filename=$offsets in $file to another absolute path." >&2
+    exit 2
+  fi
+  overrides+=$'\n\n'$(print_path offset.storage.file.filename "$base_dir/data")${offsets#"$placeholder"}
+fi
 # shellcheck disable=SC2086
 exec "$bin_dir/kafka-run-class.sh" $EXTRA_ARGS "-Dconnect.worker.config=$file" "$class" /dev/fd/9 "$@" 9<<< \
   "$defaults"$'\n'"$(< "$file")$overrides"

@@ -55,22 +55,6 @@ java_pids() {
 # listens HOST PORT
 listens() { (exec 3<> "/dev/tcp/$1/$2") 2> /dev/null; }
 
-# print_local_listeners PROTOCOL PORT SETTINGS [IPV6]: prints the listeners of a broker that only this machine reaches. Java binds localhost
-# only as 127.0.0.1, but kcat may try ::1 and give up. So a second listener, IPV6, has that address, unless Java cannot use it or the
-# user's SETTINGS configure listeners. IPV6, true or false, is the choice of the cluster's other brokers.
-print_local_listeners() {
-  local configured='listeners|listener\.'
-  [ "${4-}" != true ] || configured='listeners|protocol\.map'
-  if [ "${4-}" = false ] || grep -Eq "^[^#]*($configured)" <<< "$3" || [[ $(env) = *preferIPv4Stack=true* ]] ||
-    [[ $(LC_ALL=C "$BASH" -c ": <> /dev/tcp/::1/$2" 2>&1) != *refused* ]]; then
-    echo "listeners=$1://localhost:$2"
-  else
-    echo "listeners=$1://127.0.0.1:$2,IPV6://[::1]:$2"
-    echo "advertised.listeners=$1://localhost:$2,IPV6://localhost:$2"
-    echo "listener.security.protocol.map=$1:$1,IPV6:$1"
-  fi
-}
-
 # is_zookeeper HOST PORT
 is_zookeeper() {
   [ "$( (exec 3<> "/dev/tcp/$1/$2" && printf srvr >&3 && timeout 3 head -c 9 <&3) 2> /dev/null)" = Zookeeper ]

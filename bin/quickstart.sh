@@ -97,24 +97,15 @@ start_zookeeper() {
   fi
 }
 
-# launch_broker [OPTION...]
-launch_broker() {
-  "$bin_dir/kafka-server-start.sh" -daemon config/server.properties "$@" || exit 1
-  wait_until "the broker" ' kafka.Kafka ' "$broker_log" broker_answers
-}
-
 start_broker() {
   say "Broker on $broker (config/server.properties, ZooKeeper at $zk_connect)"
   if broker_answers; then
     echo "    already running"
   elif listens "$broker_host" "$broker_port"; then
     die "port $broker_port is taken by $(holder "$broker_port"), which does not answer as a broker. Stop it, or set another port in 'listeners' of config/server.properties."
-  elif ! launch_broker; then
-    grep -q "own name cannot be resolved" "$broker_log" || did_not_start "the broker" "$broker_log"
-    # The broker does not choose this itself: in a cluster of several machines, it would send clients to the wrong one.
-    local setting=advertised.listeners=${listener%%:*}://$broker
-    echo "    this machine's name cannot be resolved, so the broker gets --override $setting"
-    launch_broker --override "$setting" || did_not_start "the broker" "$broker_log"
+  else
+    "$bin_dir/kafka-server-start.sh" -daemon config/server.properties || exit 1
+    wait_until "the broker" ' kafka.Kafka ' "$broker_log" broker_answers || did_not_start "the broker" "$broker_log"
   fi
 }
 

@@ -89,4 +89,4 @@ if defined CLASSPATH set "class_path=%class_path%;%CLASSPATH%"
 rem Without these, Java 24 and newer warn of native code and of sun.misc.Unsafe. Older ones accept them too.
 set "access=--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow"
 
-"%java%" %KAFKA_HEAP_OPTS% %KAFKA_JVM_PERFORMANCE_OPTS% %access% %KAFKA_JMX_OPTS% "-Dkafka.logs.dir=%LOG_DIR%" %log_name% %KAFKA_LOG4J_OPTS% %KAFKA_OPTS% -cp "%class_path%" %*
+"%java%" %KAFKA_HEAP_OPTS% %KAFKA_JVM_PERFORMANCE_OPTS% %access% %KAFKA_JMX_OPTS% "-Dbarnabas.home=%base_dir%" "-Dkafka.logs.dir=%LOG_DIR%" %log_name% %KAFKA_LOG4J_OPTS% %KAFKA_OPTS% -cp "%class_path%" %*

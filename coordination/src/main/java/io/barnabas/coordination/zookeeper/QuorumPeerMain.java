@@ -1,8 +1,11 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.common.LogText;
+import io.barnabas.common.network.Loopback;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.apache.zookeeper.common.X509Util;
@@ -42,7 +45,13 @@ public final class QuorumPeerMain {
         Path file = Path.of(args[0]).toAbsolutePath().normalize();
         try {
             ServerPropertiesCheck.check(file);
-            run(parse(file));
+            QuorumPeerConfig config = parse(file);
+            loopbackWarning(config, file).ifPresent(LoggerFactory.getLogger(QuorumPeerMain.class)::warn);
+            // ZooKeeper has turned the setting into a system property.
+            if (Boolean.getBoolean("zookeeper." + Loopback.SETTING) && isLoopback(config.getClientPortAddress())) {
+                LoopbackRelay.open(config.getClientPortAddress());
+            }
+            run(config);
         } catch (MistakeException e) {
             exit(e.getMessage(), EXIT_MISTAKE);
         } catch (IOException | AdminServerException e) {
@@ -64,6 +73,7 @@ public final class QuorumPeerMain {
         QuorumPeerConfig config = new QuorumPeerConfig() {
             @Override
             public void parseProperties(Properties properties) throws IOException, ConfigException {
+                ServerPropertiesCheck.expand(properties);
                 if (ServerPropertiesCheck.needsOurProvider(properties)) {
                     properties.setProperty(ServerPropertiesCheck.PROVIDER, PrometheusProvider.class.getName());
                 }
@@ -101,6 +111,30 @@ public final class QuorumPeerMain {
                                     + " servers fail, add the addresses, or set fips-mode=false or ssl.quorum.clientHostnameVerification=false.");
         }
         return config;
+    }
+
+    /** Returns a warning for a member of an ensemble on several machines whose clients can only be on its own machine. */
+    static Optional<String> loopbackWarning(QuorumPeerConfig config, Path file) {
+        InetSocketAddress secure = config.getSecureClientPortAddress();
+        boolean isHidden = config.isDistributed()
+                && isLoopback(config.getClientPortAddress())
+                && (secure == null || isLoopback(secure))
+                && config.getServers().values().stream()
+                        .flatMap(server -> server.addr.getAllAddresses().stream())
+                        .anyMatch(address -> !isLoopback(address));
+        return isHidden
+                ? Optional.of(
+                        "The ensemble has servers on other machines, but brokers there cannot connect to this one,"
+                                + " which listens only on loopback. Change the line clientPortAddress="
+                                + config.getClientPortAddress().getHostString() + " in " + file
+                                + " to an address that they reach.")
+                : Optional.empty();
+    }
+
+    private static boolean isLoopback(@Nullable InetSocketAddress address) {
+        return address != null
+                && !address.isUnresolved()
+                && address.getAddress().isLoopbackAddress();
     }
 
     private static void run(QuorumPeerConfig config) throws IOException, AdminServerException {

@@ -1,5 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.DataFolder;
 import io.barnabas.common.config.PrivateTmp;
 import io.barnabas.coordination.zookeeper.QuorumPeerMain.MistakeException;
 import java.io.IOException;
@@ -59,7 +61,17 @@ final class ServerPropertiesCheck {
         } catch (IOException | IllegalArgumentException e) {
             throw new MistakeException(file + " is not a properties file: " + e.getMessage());
         }
+        try {
+            DataFolder.createIfNamed(properties, file);
+        } catch (ConfigException e) {
+            throw new MistakeException(e.getMessage());
+        }
+        expand(properties);
         new ServerPropertiesCheck(file, properties, tmp).check();
+    }
+
+    static void expand(Properties properties) {
+        properties.replaceAll((key, value) -> DataFolder.expand(key.toString(), value.toString()));
     }
 
     private void check() throws MistakeException {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerPropertiesCheckTest {
@@ -117,6 +118,19 @@ class ServerPropertiesCheckTest {
         Files.writeString(dir.resolve("data/myid"), "1");
         Path file = file(ensemble);
         assertDoesNotThrow(() -> ServerPropertiesCheck.check(file));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"localhost, 192.0.2.1, true", "localhost, 127.0.0.2, false", "0.0.0.0, 192.0.2.1, false"})
+    void shouldWarnAMemberThatOtherMachinesCannotUse(String address, String peer, boolean warns) throws Exception {
+        Files.writeString(Files.createDirectory(dir.resolve("data")).resolve("myid"), "1");
+        Path file = file("dataDir=DIR\nclientPort=2181\ninitLimit=5\nsyncLimit=2\nserver.1=127.0.0.1:2888:3888\n"
+                + "server.2=" + peer + ":2889:3889\nclientPortAddress=" + address);
+
+        String warning =
+                QuorumPeerMain.loopbackWarning(QuorumPeerMain.parse(file), file).orElse("");
+
+        assertEquals(warns, warning.contains("Change the line clientPortAddress=" + address + " in " + file), warning);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.barnabas.common.AppInfo;
 import io.barnabas.common.Failures;
 import io.barnabas.common.LogText;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.DataFolder;
 import io.barnabas.common.config.PrivateTmp;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
@@ -54,7 +55,10 @@ public final class BrokerMain {
 
     private static KafkaConfig readConfig(BrokerCommandLine commandLine) {
         try {
-            Map<String, String> settings = PropertiesFile.read(commandLine.propertiesFile(), commandLine.overrides());
+            Path file = commandLine.propertiesFile();
+            Map<String, String> settings = PropertiesFile.asWritten(file, commandLine.overrides());
+            DataFolder.createIfNamed(settings, file);
+            settings.replaceAll(DataFolder::expand);
             KafkaConfig config = KafkaConfig.of(settings);
             CONFIG_LOG.info(
                     "Settings that differ from the defaults: {}", String.join(", ", config.describeNonDefaults()));

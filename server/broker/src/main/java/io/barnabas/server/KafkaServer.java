@@ -174,6 +174,7 @@ public final class KafkaServer {
             String clusterId = coordination.clusterId(FeatureLevels.ofNewCluster(config));
             LOG.info("Cluster ID = {}", clusterId);
             identity.throwIfOtherCluster(clusterId);
+            FormerLogDir.throwIfLeftBehind(config, clusterId);
             time.start(coordination::storeTimeMs, threads.scheduler());
             int brokerId = identity.brokerId(
                     config.brokerId(), () -> coordination.generateBrokerId(config.reservedBrokerMaxId()));

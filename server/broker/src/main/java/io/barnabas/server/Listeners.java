@@ -1,8 +1,10 @@
 package io.barnabas.server;
 
+import io.barnabas.common.network.Loopback;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.Listener;
+import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.network.listener.ListenerEndpoint;
 import io.barnabas.server.network.listener.SocketServerConfig;
@@ -42,9 +44,18 @@ final class Listeners {
      */
     static List<ListenerEndpoint> endpoints(KafkaConfig config, Map<String, ListenerSecurity> protections) {
         return config.listeners().listeners().stream()
-                .map(listener -> new ListenerEndpoint(
-                        listener.name(), protections.get(listener.name()), listener.host(), listener.port()))
+                .flatMap(listener -> hosts(config, listener).stream()
+                        .map(host -> new ListenerEndpoint(
+                                listener.name(), protections.get(listener.name()), host, listener.port())))
                 .toList();
+    }
+
+    /** With port 0, each address would get another port. */
+    private static List<String> hosts(KafkaConfig config, Listener listener) {
+        boolean both = config.get(BarnabasConfigs.LOCALHOST_IPV6_ENABLE)
+                && listener.host().equals("localhost")
+                && listener.port() != 0;
+        return both ? Loopback.addresses() : List.of(listener.host());
     }
 
     static SocketServerConfig.ConnectionLimits connectionLimits(KafkaConfig config) {

@@ -1,5 +1,6 @@
 package io.barnabas.tools.container;
 
+import io.barnabas.common.config.DataFolder;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,6 +101,8 @@ final class BrokerSettings {
         variables
                 .properties("BARNABAS_HTTP_", NO_SETTING)
                 .forEach((name, value) -> settings.put("barnabas.http." + name, value));
+        // A copy of the shipped file would keep the data in the image's installation, which is no volume.
+        settings.remove("log.dirs", DataFolder.PLACEHOLDER + "/kafka-logs");
         if (!settings.containsKey("log.dirs")) {
             settings.put("log.dirs", settings.getOrDefault("log.dir", dataFolder()));
             wurstmeister.throwIfVolumeIsUnused(Path.of(settings.get("log.dirs")));

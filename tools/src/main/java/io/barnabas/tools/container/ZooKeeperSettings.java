@@ -2,6 +2,7 @@ package io.barnabas.tools.container;
 
 import static java.util.Map.entry;
 
+import io.barnabas.common.config.DataFolder;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.StringReader;
@@ -118,7 +119,11 @@ final class ZooKeeperSettings {
     }
 
     /** Copies the user's settings. They lack the server's id, so a new volume gets its {@code myid} from a variable. */
-    private void copy(String text) throws IOException {
+    private void copy(String mounted) throws IOException {
+        // A copy of the shipped file would keep the data in the image's installation, which is no volume.
+        addFolders();
+        String text =
+                mounted.replace(DataFolder.PLACEHOLDER + "/zookeeper", Container.escaped(settings.get("dataDir")));
         container.write(FILE, text);
         Properties file = new Properties();
         file.load(new StringReader(text));

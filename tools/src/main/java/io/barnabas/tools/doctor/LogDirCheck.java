@@ -1,6 +1,8 @@
 package io.barnabas.tools.doctor;
 
 import io.barnabas.common.Time;
+import io.barnabas.common.config.DataFolder;
+import io.barnabas.common.config.Folders;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
@@ -12,7 +14,10 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Checks the log directories of a broker that may be using them. It opens no segment and no lock file. */
 final class LogDirCheck {
@@ -22,6 +27,37 @@ final class LogDirCheck {
 
     LogDirCheck(KafkaConfig config) {
         this.config = config;
+    }
+
+    /**
+     * Checks that the data does not depend on an installation, because the next release has a {@code data/} of its own, and Apache Kafka
+     * takes the placeholder for a relative path. It is only a warning if this installation already runs the broker.
+     *
+     * @param written the settings with their placeholders
+     */
+    void installation(Map<String, String> written, List<Finding> findings) {
+        String fix =
+                "Before an upgrade or a rollback, move data/ and write absolute paths, also for ZooKeeper and Connect:"
+                        + " see \"Move the data out of the installation\" in docs/upgrade.md.";
+        Optional<Path> own = DataFolder.path();
+        boolean isOwn = own.isPresent()
+                && config.logDirs().stream()
+                        .anyMatch(dir -> Folders.isInside(dir, own.get())
+                                && Files.exists(dir.resolve(BrokerMetadataCheckpoint.NAME)));
+        List<String> problems = new ArrayList<>();
+        written.forEach((key, value) -> {
+            if (value.contains(DataFolder.PLACEHOLDER)) {
+                problems.add(key + " has " + DataFolder.PLACEHOLDER
+                        + ", which is another directory in each release, and unknown to Apache Kafka");
+            }
+        });
+        if (problems.isEmpty()) {
+            config.logDirs().stream()
+                    .filter(dir -> Files.exists(dir.resolve("../../bin/barnabas"))
+                            && Folders.isInside(dir, dir.resolve("../../data")))
+                    .forEach(dir -> problems.add(dir + " is inside an installation, which an upgrade replaces"));
+        }
+        problems.forEach(text -> findings.add(isOwn ? Finding.warn(text, fix) : Finding.fail(text, fix)));
     }
 
     void directories(List<Finding> findings) throws IOException {

@@ -175,6 +175,7 @@ final class Preflight {
         config = KafkaConfig.of(PropertiesFile.read(file, overrides));
         config.warnings().forEach(warning -> findings.add(Finding.warn(warning)));
         config.refusals().forEach(refusal -> findings.add(Finding.fail(refusal)));
+        new LogDirCheck(config).installation(PropertiesFile.asWritten(file, overrides), findings);
     }
 
     private void identity(List<Finding> findings) {

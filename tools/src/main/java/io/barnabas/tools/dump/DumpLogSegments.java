@@ -19,9 +19,9 @@ import picocli.CommandLine.Mixin;
         description = "Prints and checks the files in which a broker stores a partition. It needs no running broker.",
         footer = {
             "# Print the batches of a segment, and whether their checksums are valid",
-            "kafka-dump-log.sh --files /tmp/kafka-logs/orders-0/00000000000000000000.log",
+            "kafka-dump-log.sh --files data/kafka-logs/orders-0/00000000000000000000.log",
             "# Print its records with their keys and values",
-            "kafka-dump-log.sh --files /tmp/kafka-logs/orders-0/00000000000000000000.log --print-data-log"
+            "kafka-dump-log.sh --files data/kafka-logs/orders-0/00000000000000000000.log --print-data-log"
         })
 public final class DumpLogSegments extends Tool {
     private static final String LEADER_EPOCHS = "leader-epoch-checkpoint";

@@ -235,6 +235,26 @@ class ConfigureContainerTest {
     }
 
     @Test
+    void shouldKeepTheDataOfACopyOfTheShippedServerPropertiesInTheVolume() throws IOException {
+        mount("/mnt/shared/config/server.properties", Files.readString(Path.of("../config/server.properties")));
+
+        configure(Map.of("KAFKA_ZOOKEEPER_CONNECT", "zk:2181"));
+
+        assertTrue(written().contains("log.dirs=" + inContainer("/var/lib/kafka/data") + "\n"), written());
+    }
+
+    @Test
+    void shouldKeepTheDataOfACopyOfTheShippedZooKeeperPropertiesInTheVolume() throws IOException {
+        mount("/conf/zoo.cfg", Files.readString(Path.of("../config/zookeeper.properties")));
+
+        configure(Map.of("ZOO_SERVER_ID", "2"));
+
+        Path data = inContainer("/var/lib/zookeeper/data");
+        assertTrue(written().contains("\ndataDir=" + data + "\n"), written());
+        assertEquals("2\n", Files.readString(data.resolve("myid")));
+    }
+
+    @Test
     void shouldJoinTheLinesOfASettingInAMountedFile() throws IOException {
         // Given
         Path mounted = inContainer("/conf/server.properties");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.config.DataFolder;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot.Partition;
 import io.barnabas.metadata.BrokerRegistration;
@@ -155,5 +156,35 @@ class PreflightTest {
 
         assertEquals(1, obstacles().size(), findings::toString);
         assertFalse(findings.toString().contains("hunter2"), findings::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "new, ${barnabas.data}/kafka-logs, 1, 1",
+        "new, OLD/data/kafka-logs, 1, 1",
+        "old, ${barnabas.data}/kafka-logs, 1, 0",
+        "new, OLD/../kafka-logs, 0, 0"
+    })
+    void shouldAskToMoveTheDataOutOfTheInstallation(String release, String dirs, int found, int failed)
+            throws IOException {
+        // Given
+        Path old = work.resolve("old");
+        Files.createFile(Files.createDirectories(old.resolve("bin")).resolve("barnabas"));
+        Files.createFile(Files.createDirectories(old.resolve("data/kafka-logs")).resolve("meta.properties"));
+        Map<String, String> written = Map.of("log.dirs", dirs.replace("OLD", old.toString()));
+        System.setProperty(DataFolder.HOME, work.resolve(release).toString());
+
+        // When
+        try {
+            String expanded = DataFolder.expand("log.dirs", written.get("log.dirs"));
+            new LogDirCheck(KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181", "log.dirs", expanded)))
+                    .installation(written, findings);
+        } finally {
+            System.clearProperty(DataFolder.HOME);
+        }
+
+        // Then
+        assertEquals(found, findings.size(), findings::toString);
+        assertEquals(failed, obstacles().size(), findings::toString);
     }
 }

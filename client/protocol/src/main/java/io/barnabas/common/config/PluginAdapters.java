@@ -43,7 +43,7 @@ public final class PluginAdapters {
     public static String whyUnavailable(String setting, String className) {
         // The scripts set the property. They leave an installed component off the class path unless there are jars of
         // plugins.
-        String command = System.getProperty("barnabas.home", ".") + "/bin/install-component.sh plugins";
+        String command = System.getProperty(DataFolder.HOME, ".") + "/bin/install-component.sh plugins";
         boolean isFound = className.startsWith("kafka.")
                 || className.startsWith("org.apache.kafka.")
                 || PluginAdapters.class.getClassLoader().getResource(className.replace('.', '/') + ".class") != null;

@@ -3,10 +3,12 @@ package io.barnabas.server.config;
 import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.PluginAdapters;
+import io.barnabas.common.network.Loopback;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
+import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.config.keys.SaslConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Warns about settings that are accepted but do not have the effect that an operator expects. */
 final class ConfigAdvice {
@@ -70,6 +73,7 @@ final class ConfigAdvice {
         for (String listener : listenersWithout(AUDIENCE, config)) {
             warnings.add("Listener " + listener + " accepts OAuth tokens that name no audience. Set " + AUDIENCE + ".");
         }
+        onlyLoopback(config, warnings);
         config.listeners().listeners().forEach(listener -> missingKeyStore(config, listener, warnings));
         if (!withoutEffect.isEmpty()) {
             warnings.add("Configurations of features this release does not have are ignored: "
@@ -116,6 +120,26 @@ final class ConfigAdvice {
         Object builtIn = BrokerConfigDef.DEF.key(name).orElseThrow().defaultValue();
         Object value = config.value(name);
         return listed && !Objects.equals(value, builtIn) && !"".equals(value);
+    }
+
+    /** Warns if the settings name other machines, from which nobody can connect. */
+    private static void onlyLoopback(KafkaConfig config, List<String> warnings) {
+        Predicate<Listener> isLocal = listener -> Loopback.isNamedBy(listener.host());
+        if (!config.listeners().listeners().stream().allMatch(isLocal)) {
+            return;
+        }
+        String servers = Objects.requireNonNullElse(config.get(ZkConfigs.ZOOKEEPER_CONNECT), "")
+                .split("/", 2)[0];
+        boolean isZooKeeperLocal = KafkaConfigViews.csv(servers).stream()
+                .allMatch(server -> Loopback.isNamedBy(server.replaceFirst(":\\d+$", "")));
+        boolean advertisesLocal =
+                config.listeners().advertisedListeners().stream().allMatch(isLocal);
+        if (!isZooKeeperLocal || !advertisesLocal) {
+            warnings.add((advertisesLocal ? "zookeeper.connect" : "advertised.listeners")
+                    + " is set up for other machines, but they cannot connect to this broker, which listens only on loopback."
+                    + " Change the line listeners=" + config.get(NetworkConfigs.LISTENERS)
+                    + " to an address that they reach.");
+        }
     }
 
     private static void messageFormat(KafkaConfig config, List<String> warnings) {

@@ -1,6 +1,7 @@
 package io.barnabas.server.config;
 
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.config.DataFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -15,12 +16,23 @@ public final class PropertiesFile {
     private PropertiesFile() {}
 
     /**
-     * Reads the file, then lets {@code key=value} overrides replace or add settings.
+     * Returns the settings {@link #asWritten}, with the {@link DataFolder} in place of its placeholder.
      *
      * @throws ConfigException when the file or an override cannot be read; the message names it
      */
     public static Map<String, String> read(Path file, List<String> overrides) {
-        Map<String, String> settings = read(file);
+        Map<String, String> settings = asWritten(file, overrides);
+        settings.replaceAll(DataFolder::expand);
+        return settings;
+    }
+
+    /**
+     * Reads the file, then lets {@code key=value} overrides replace or add settings.
+     *
+     * @throws ConfigException when the file or an override cannot be read; the message names it
+     */
+    public static Map<String, String> asWritten(Path file, List<String> overrides) {
+        Map<String, String> settings = load(file);
         for (String override : overrides) {
             int equals = override.indexOf('=');
             if (equals <= 0) {
@@ -37,6 +49,10 @@ public final class PropertiesFile {
      * @throws ConfigException when the file cannot be read; the message names it
      */
     public static Map<String, String> read(Path file) {
+        return read(file, List.of());
+    }
+
+    private static Map<String, String> load(Path file) {
         if (!Files.exists(file)) {
             throw new ConfigException("Cannot read configuration: " + file.toAbsolutePath() + " does not exist");
         }

@@ -227,4 +227,33 @@ class ConfigAdviceTest {
         assertTrue(config.refusals().get(0).contains("com.example.Gone, which was not found"), "in the file");
         config.throwIfRefused();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "advertised.listeners=PLAINTEXT://broker1:9092",
+                "advertised.listeners=PLAINTEXT://:9092",
+                "zookeeper.connect=localhost:2181,zookeeper2:2181/kafka"
+            })
+    void shouldWarnIfOtherMachinesCannotConnect(String setting) {
+        KafkaConfig config = config("listeners=PLAINTEXT://localhost:9092;" + setting);
+
+        assertEquals(
+                List.of(
+                        setting.substring(0, setting.indexOf('='))
+                                + " is set up for other machines, but they cannot connect to this broker, which listens only on"
+                                + " loopback. Change the line listeners=PLAINTEXT://localhost:9092 to an address that they reach."),
+                config.warnings());
+        assertEquals(List.of(), config.refusals());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "listeners=PLAINTEXT://[::1]:9092;zookeeper.connect=127.0.0.2:2181,[::1]:2181,localhost/kafka",
+                "listeners=PLAINTEXT://:9092;zookeeper.connect=zookeeper1:2181"
+            })
+    void shouldNotWarnOfListenersThatFitTheCluster(String settings) {
+        assertEquals(List.of(), config(settings).warnings());
+    }
 }

@@ -159,9 +159,11 @@ class KafkaConfigTest {
     void shouldAcceptTheShippedSettingsWithoutAWarning() {
         Path shipped = Path.of("..", "..", "config", "server.properties");
 
-        KafkaConfig config = KafkaConfig.of(PropertiesFile.read(shipped, List.of()));
+        KafkaConfig config = KafkaConfig.of(PropertiesFile.asWritten(shipped, List.of()));
 
         assertEquals(0, config.brokerId());
+        assertEquals("PLAINTEXT://localhost:9092", config.get(NetworkConfigs.LISTENERS));
+        assertEquals(List.of(Path.of("${barnabas.data}/kafka-logs")), config.logDirs());
         assertEquals(List.of(), config.warnings());
         assertEquals(List.of(), config.refusals());
     }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class LaptopIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final String START_BROKER = "bin/kafka-server-start.sh -daemon config/server.properties";
 
     /** The mounts vanish with the machine. JUnit would warn of each link, and could not delete such a name in every locale. */
     private static final String SET_UP =
@@ -61,11 +62,36 @@ class LaptopIT {
         String output = run("bin/quickstart.sh");
 
         // Then
-        assertTrue(output.contains("cannot be resolved") && output.contains("'orders' holds 5 events"), output);
+        assertTrue(output.contains("'orders' holds 5 events"), output);
+        assertEquals(
+                "700", run("ls data/{zookeeper/version-2,kafka-logs/meta.properties} > /dev/null; stat -c %a data"));
+        assertEquals("", run("netstat -tln | awk '/LISTEN/ && $4 !~ /^(::ffff:)?127.0.0.1:|^::1:/'"));
         run("bin/kafka-server-stop.sh --node-id=0");
         Await.until("only ZooKeeper is left", LIMIT, () -> countJvms() == 1);
         run("bin/zookeeper-server-stop.sh");
         Await.until("ZooKeeper has ended", LIMIT, () -> countJvms() == 0);
+    }
+
+    @Test
+    void shouldKeepTheRecordsWithTheStepsOfTheChangeLog() {
+        // Given: a record in the former default directories
+        run("sed 's|${barnabas.data}|/tmp|' config/zookeeper.properties > former.properties");
+        run("bin/zookeeper-server-start.sh -daemon former.properties");
+        run(START_BROKER + " --override log.dirs=/tmp/kafka-logs");
+        awaitBroker();
+        run("echo tea | kcat -b 127.0.0.1:9092 -P -t orders");
+        stop("kafka", 1);
+
+        // When the broker has refused to start without it
+        String refusal = run("! bin/kafka-server-start.sh config/server.properties");
+        assertTrue(refusal.contains("\tmv '/tmp/kafka-logs' '/tmp/home/"), refusal);
+        stop("zookeeper", 0);
+        run("eval \"$(sed -n '/^    mkdir -p data$/,/```/{/```/!p;}' CHANGELOG.md)\"");
+        run("bin/zookeeper-server-start.sh -daemon config/zookeeper.properties; " + START_BROKER);
+        awaitBroker();
+
+        // Then
+        assertEquals("tea", run("kcat -b 127.0.0.1:9092 -C -t orders -c 1 -q"));
     }
 
     @Test
@@ -91,6 +117,10 @@ class LaptopIT {
             run("echo tea | kcat -b '[::1]:9092' -P -t orders");
 
             // Then
+            assertTrue(
+                    run("bin/zookeeper-shell.sh '[::1]:2181' ls /brokers/topics")
+                            .contains("[orders]"),
+                    start);
             assertEquals("tea", run("kcat -b 127.0.0.1:9092 -C -t orders -c 1 -q"), start);
         }
     }
@@ -108,6 +138,16 @@ class LaptopIT {
         Await.until(
                 "both are on ::1", LIMIT, () -> run("kcat -b '[::1]:9092' -L").contains("2 brokers"));
         run("ls two/meta.properties");
+    }
+
+    private void awaitBroker() {
+        Await.until("the broker has started", LIMIT, () -> run("cat logs/kafkaServer.out")
+                .contains("] started"));
+    }
+
+    private void stop(String server, int jvmsLeft) {
+        run("bin/" + server + "-server-stop.sh");
+        Await.until(server + " has ended", LIMIT, () -> countJvms() == jvmsLeft);
     }
 
     private int countJvms() {

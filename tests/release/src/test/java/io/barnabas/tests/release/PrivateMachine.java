@@ -17,7 +17,7 @@ import java.util.Map;
 final class PrivateMachine implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     /**
-     * A broker advertises the host's name, so that name must lead to the loopback interface. The shell stays as process 1 and collects
+     * Java looks up the host's name, so that name must lead to the loopback interface. The shell stays as process 1 and collects
      * the servers that have ended. It exits when its input is closed, so also if this JVM dies.
      */
     private static final String BOOT =

@@ -11,6 +11,7 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,16 @@ class ConnectDefaultsIT {
         Properties settings = settings("group.id=a");
 
         assertEquals(work.resolve("libs/plugins") + "," + tables, settings.getProperty("plugin.path"));
+    }
+
+    @Test
+    void shouldKeepTheOffsetsOfTheShippedFileInTheInstallation() throws IOException {
+        Properties settings =
+                settings(Files.readString(Installation.HOME.resolve("config/connect-standalone.properties")));
+
+        Path data = work.resolve("data");
+        assertEquals(data + "/connect.offsets", settings.getProperty("offset.storage.file.filename"));
+        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(data)));
     }
 
     @Test

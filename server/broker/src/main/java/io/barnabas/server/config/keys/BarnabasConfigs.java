@@ -10,6 +10,7 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.network.Loopback;
 import io.barnabas.coordination.ControllerConfig;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,6 +48,11 @@ public final class BarnabasConfigs {
                     LOW,
                     "Milliseconds between connection probes. A reported broker has as long to object.")
             .between(1, 60_000);
+    public static final ConfigKey<Boolean> LOCALHOST_IPV6_ENABLE = bool(
+            Loopback.SETTING,
+            false,
+            LOW,
+            "A listener on localhost listens on 127.0.0.1, and on ::1 too if the machine has IPv6.");
     public static final ConfigKey<Long> ELECTION_CANDIDATE_WAIT_MS = int64(
                     "barnabas.election.candidate.wait.ms",
                     ControllerConfig.DEFAULT_CANDIDATE_WAIT_MS,
@@ -222,6 +228,7 @@ public final class BarnabasConfigs {
             AUDIT_LOG_DIR,
             AUDIT_LOG_MAX_BYTES,
             PLUGIN_TIMEOUT_MS,
+            LOCALHOST_IPV6_ENABLE,
             HTTP_LISTENER,
             HTTP_HOST_NAMES,
             HTTP_PATH_PREFIX,

@@ -4,7 +4,7 @@ import io.barnabas.server.security.listener.ListenerSecurity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of {@code listeners}.
+ * One address of an entry of {@code listeners}.
  *
  * @param listenerName a name such as {@code PLAINTEXT} or {@code INTERNAL}
  * @param security protects its connections

@@ -108,7 +108,7 @@ class HelpExamplesIT {
         REPLACEMENTS.put("localhost:2181", cluster.zooKeeperAddress());
         REPLACEMENTS.put("localhost:9999", "127.0.0.1:" + jmxPort);
         REPLACEMENTS.put("http://localhost:8081", registry);
-        REPLACEMENTS.put("/tmp/kafka-logs", cluster.dataDir().toString());
+        REPLACEMENTS.put("data/kafka-logs", cluster.dataDir().toString());
         // These examples rely on default ports.
         REPLACEMENTS.put("kafka-dev.sh", "kafka-dev.sh --port 0 --zookeeper-port 0 --registry-port 0");
         for (String script : List.of("kafka-avro-console-producer.sh", "kafka-avro-console-consumer.sh")) {
