@@ -280,7 +280,7 @@ public final class ControllerContext {
         return demoted;
     }
 
-    /** Whether the replica has reported a damaged log. As the leader, it would hand over to a whole in-sync replica. */
+    /** Whether the replica has reported a damaged or withheld log, or a full disk. As the leader, it would hand over to a healthy one. */
     boolean isDamaged(int replica, TopicPartition partition) {
         return damaged.getOrDefault(replica, Set.of()).contains(partition);
     }

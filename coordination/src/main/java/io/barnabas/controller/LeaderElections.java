@@ -81,7 +81,8 @@ final class LeaderElections {
             // The balancer would repeat the election after the usual error.
             return new ApiException(
                     Errors.KAFKA_STORAGE_ERROR,
-                    "The preferred leader of " + partition + " has a damaged log: see kafka-doctor.sh.");
+                    "The preferred leader of " + partition
+                            + " has a full disk, or a log that is damaged or not served: see kafka-doctor.sh.");
         }
         return new ApiException(
                 unclean ? Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE : Errors.PREFERRED_LEADER_NOT_AVAILABLE,

@@ -21,8 +21,9 @@ public record LeaderAndIsr(
     public static final byte RECOVERING = 1;
 
     /**
-     * The tagged field without data by which a partition in a LeaderAndIsr response says that its log is damaged. Such a replica can be in
-     * sync, but would hand the leadership to a whole one. Apache's controller ignores the field.
+     * The tagged field without data by which a partition in a LeaderAndIsr response says that it should lead last: its log is damaged or
+     * withheld, or its disk is full. Such a replica can be in sync, but would hand the leadership to a healthy one. Apache's
+     * controller ignores the field.
      */
     public static final int DAMAGED_TAG = 10_000;
 

@@ -73,9 +73,10 @@ public final class InSyncSet {
      * Thread-safe.
      *
      * @param followerStartOffset the follower's log start offset
+     * @param isFull whether the follower's disk is full
      * @param resolutionMs how old the last time of having caught up may be
      */
-    public boolean isKnown(ReadPosition fetch, long followerStartOffset, long resolutionMs) {
+    public boolean isKnown(ReadPosition fetch, long followerStartOffset, boolean isFull, long resolutionMs) {
         if (!(partition.state() instanceof Leader leader) || leader.leaderEpoch() != fetch.currentLeaderEpoch()) {
             return false;
         }
@@ -87,6 +88,7 @@ public final class InSyncSet {
         return known.logEndOffset() == fetch.fetchOffset()
                 && known.logStartOffset() == followerStartOffset
                 && known.brokerEpoch() == fetch.replicaEpoch()
+                && follower.isFull() == isFull
                 && known.lastFetchLeaderEndOffset() == partition.log().logEndOffset()
                 && partition.nowMs() - known.lastFetchTimeMs() < resolutionMs;
     }
@@ -140,7 +142,7 @@ public final class InSyncSet {
             return null;
         }
         Replica follower = leader.follower(brokerId);
-        if (follower == null) {
+        if (follower == null || (follower.isFull() && !hasAllRecords(follower))) {
             return null;
         }
         // Below min.insync.replicas the high watermark waits for all replicas, while records with acks=1 still arrive.
@@ -151,6 +153,31 @@ public final class InSyncSet {
                 ? partition.nextHighWatermark(leader, partition.log())
                 : partition.log().highWatermark();
         return propose(leader, IsrRules.expand(leader, follower, required, partition::isAlive));
+    }
+
+    private boolean hasAllRecords(Replica follower) {
+        return follower.progress().logEndOffset() == partition.log().logEndOffset();
+    }
+
+    /**
+     * The in-sync followers with disk space, if this leader has none. It is empty until all in-sync followers have the whole log, because
+     * the controller may elect any of them, and records that were written with acks=1 would be lost. Thread-safe.
+     */
+    public List<Integer> successorsIfFull() {
+        if (!(partition.state() instanceof Leader leader)
+                || leader.pending() != null
+                || !partition.log().isFull()) {
+            return List.of();
+        }
+        List<Replica> inSync = leader.followers().stream()
+                .filter(follower -> leader.isInSync(follower.brokerId()))
+                .toList();
+        return inSync.stream().allMatch(this::hasAllRecords)
+                ? inSync.stream()
+                        .filter(follower -> !follower.isFull())
+                        .map(Replica::brokerId)
+                        .toList()
+                : List.of();
     }
 
     /** Whether {@link #maybeShrink} has something to do; from any thread. */

@@ -31,11 +31,14 @@ public final class Replica {
 
         /**
          * The progress after a fetch. A follower that fetches from the leader's end has caught up now. One that fetches
-         * from the end at the time of its previous fetch had caught up then.
+         * from the end at the time of its previous fetch had caught up then. One with a full disk cannot catch up, so it gets no time for
+         * that, and lags as soon as it lacks a record.
          */
         Progress onFetch(FollowerFetch fetch, long nowMs, long leaderEndOffset) {
             long caughtUp = lastCaughtUpTimeMs;
-            if (fetch.fetchOffset() >= leaderEndOffset) {
+            if (fetch.isFull()) {
+                caughtUp = 0;
+            } else if (fetch.fetchOffset() >= leaderEndOffset) {
                 caughtUp = Math.max(caughtUp, nowMs);
             } else if (fetch.fetchOffset() >= lastFetchLeaderEndOffset) {
                 caughtUp = Math.max(caughtUp, lastFetchTimeMs);
@@ -69,6 +72,7 @@ public final class Replica {
 
     private final int brokerId;
     private volatile Progress progress;
+    private volatile boolean isFull;
 
     public Replica(int brokerId, Progress progress) {
         this.brokerId = brokerId;
@@ -83,7 +87,13 @@ public final class Replica {
         return progress;
     }
 
+    /** Whether its disk was full at its last fetch. */
+    boolean isFull() {
+        return isFull;
+    }
+
     synchronized void onFetch(FollowerFetch fetch, long nowMs, long leaderEndOffset) {
+        isFull = fetch.isFull();
         progress = progress.onFetch(fetch, nowMs, leaderEndOffset);
     }
 

@@ -74,22 +74,25 @@ class FollowerProgressTest {
         replica.fetch(0, 0, 2);
         replica.nowMs += 9;
 
-        assertTrue(inSyncSet.isKnown(fetchOf(0, EPOCH, 2), 0, 10));
-        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 2), 0, 9));
-        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 2), 1, 10));
-        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 3), 0, 10));
-        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH + 1, 2), 0, 10));
-        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 2).epoch(1), 0, 10));
-        assertFalse(inSyncSet.isKnown(fetchOf(9, EPOCH, 2), 0, 10));
+        assertTrue(inSyncSet.isKnown(fetchOf(0, EPOCH, 2), 0, false, 10));
+        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 2), 0, false, 9));
+        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 2), 1, false, 10));
+        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 2), 0, true, 10));
+        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 3), 0, false, 10));
+        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH + 1, 2), 0, false, 10));
+        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 2).epoch(1), 0, false, 10));
+        assertFalse(inSyncSet.isKnown(fetchOf(9, EPOCH, 2), 0, false, 10));
         replica.append(1);
-        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 2), 0, 10));
+        assertFalse(inSyncSet.isKnown(fetchOf(0, EPOCH, 2), 0, false, 10));
     }
 
     @Test
     void shouldNotMoveTheHighWatermarkBelowTheMinimumOfInSyncReplicas() {
         replica.log.minInSyncReplicas(3);
 
-        assertEquals(InSyncSet.FetchOutcome.NOTED, inSyncSet.onFollowerFetch(new FollowerFetch(0, EPOCH, 0, -1, 0, 3)));
+        assertEquals(
+                InSyncSet.FetchOutcome.NOTED,
+                inSyncSet.onFollowerFetch(new FollowerFetch(0, EPOCH, 0, -1, 0, 3, false)));
         assertEquals(0, replica.log.highWatermark());
     }
 
@@ -99,7 +102,7 @@ class FollowerProgressTest {
         replica.append(2);
         replica.fetch(0, 0, 3);
 
-        inSyncSet.onFollowerFetch(new FollowerFetch(0, EPOCH, 1, 0, 0, 4));
+        inSyncSet.onFollowerFetch(new FollowerFetch(0, EPOCH, 1, 0, 0, 4, false));
 
         assertEquals(-1, inSyncSet.progressOf(0).logEndOffset());
     }

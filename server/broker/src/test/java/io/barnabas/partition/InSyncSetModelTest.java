@@ -73,7 +73,7 @@ class InSyncSetModelTest {
             int follower = 1 + random.nextInt(2);
             long missing = log.logEndOffset() - followerEnds[follower];
             followerEnds[follower] += missing == 0 ? 0 : random.nextInt((int) missing + 1);
-            FollowerFetch fetch = new FollowerFetch(follower, -1, leaderEpoch, -1, 0, followerEnds[follower]);
+            FollowerFetch fetch = new FollowerFetch(follower, -1, leaderEpoch, -1, 0, followerEnds[follower], false);
             note("send " + fetch);
             onTheirWay.add(fetch);
         }

@@ -46,6 +46,40 @@ class InSyncSetTest {
     }
 
     @Test
+    void shouldKeepAFullFollowerInSyncOnlyWhileItHasAllRecords() {
+        // Given
+        lead(5, 1, List.of(0, 1));
+        append(1);
+        fetchWithFullDisk(1, 1);
+        assertFalse(inSyncSet.needsShrink());
+
+        // When
+        append(1);
+        fetchWithFullDisk(2, 1);
+
+        // Then
+        assertNull(inSyncSet.maybeExpand(2));
+        assertEquals(List.of(0), inSyncSet.maybeShrink().isr());
+    }
+
+    @Test
+    void shouldNameSuccessorsWithRoomOnlyWhenAllInSyncFollowersHaveCaughtUp() {
+        // Given
+        lead(5, 1, List.of(0, 1, 2));
+        append(2);
+        fetch(1, 1);
+        fetch(2, 2);
+        log.full(true);
+
+        // When / Then
+        assertEquals(List.of(), inSyncSet.successorsIfFull());
+        fetchWithFullDisk(1, 2);
+        assertEquals(List.of(2), inSyncSet.successorsIfFull());
+        log.full(false);
+        assertEquals(List.of(), inSyncSet.successorsIfFull());
+    }
+
+    @Test
     void shouldKeepAFollowerThatHasEverythingHoweverLongItIsSilent() {
         // Given
         lead(5, 1, List.of(0, 1));
@@ -243,8 +277,8 @@ class InSyncSetTest {
         append(2);
 
         // When / Then
-        assertEquals(IGNORED, inSyncSet.onFollowerFetch(new FollowerFetch(1, -1, 4, -1, 0, 2)));
-        assertEquals(IGNORED, inSyncSet.onFollowerFetch(new FollowerFetch(1, -1, 6, -1, 0, 2)));
+        assertEquals(IGNORED, inSyncSet.onFollowerFetch(new FollowerFetch(1, -1, 4, -1, 0, 2, false)));
+        assertEquals(IGNORED, inSyncSet.onFollowerFetch(new FollowerFetch(1, -1, 6, -1, 0, 2, false)));
         assertEquals(0, log.highWatermark());
     }
 
@@ -274,9 +308,9 @@ class InSyncSetTest {
         append(3);
 
         // When / Then
-        assertEquals(IGNORED, inSyncSet.onFollowerFetch(new FollowerFetch(1, -1, 6, 5, 0, 3)));
+        assertEquals(IGNORED, inSyncSet.onFollowerFetch(new FollowerFetch(1, -1, 6, 5, 0, 3, false)));
         assertEquals(-1, leader().follower(1).progress().logEndOffset());
-        assertEquals(HIGH_WATERMARK_MOVED, inSyncSet.onFollowerFetch(new FollowerFetch(1, -1, 6, 5, 0, 2)));
+        assertEquals(HIGH_WATERMARK_MOVED, inSyncSet.onFollowerFetch(new FollowerFetch(1, -1, 6, 5, 0, 2, false)));
         assertEquals(2, log.highWatermark());
     }
 
@@ -298,12 +332,12 @@ class InSyncSetTest {
         // Given
         lead(5, 1, List.of(0, 1));
         append(3);
-        inSyncSet.onFollowerFetch(new FollowerFetch(1, 70, 5, -1, 0, 1));
+        inSyncSet.onFollowerFetch(new FollowerFetch(1, 70, 5, -1, 0, 1, false));
 
         // When / Then
-        assertEquals(IGNORED, inSyncSet.onFollowerFetch(new FollowerFetch(1, 60, 5, -1, 0, 3)));
+        assertEquals(IGNORED, inSyncSet.onFollowerFetch(new FollowerFetch(1, 60, 5, -1, 0, 3, false)));
         assertEquals(1, log.highWatermark());
-        assertEquals(HIGH_WATERMARK_MOVED, inSyncSet.onFollowerFetch(new FollowerFetch(1, 80, 5, -1, 0, 3)));
+        assertEquals(HIGH_WATERMARK_MOVED, inSyncSet.onFollowerFetch(new FollowerFetch(1, 80, 5, -1, 0, 3, false)));
     }
 
     @Test
@@ -369,7 +403,12 @@ class InSyncSetTest {
 
     private InSyncSet.FetchOutcome fetch(int brokerId, long offset) {
         int epoch = partition.state().leaderEpoch();
-        return inSyncSet.onFollowerFetch(new FollowerFetch(brokerId, -1, epoch, -1, 0, offset));
+        return inSyncSet.onFollowerFetch(new FollowerFetch(brokerId, -1, epoch, -1, 0, offset, false));
+    }
+
+    private void fetchWithFullDisk(int brokerId, long offset) {
+        inSyncSet.onFollowerFetch(
+                new FollowerFetch(brokerId, -1, partition.state().leaderEpoch(), -1, 0, offset, true));
     }
 
     private Leader leader() {

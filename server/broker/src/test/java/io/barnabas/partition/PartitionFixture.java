@@ -47,7 +47,8 @@ final class PartitionFixture {
         int epoch = partition.state().leaderEpoch();
         partition
                 .inSyncSet()
-                .onFollowerFetch(new FollowerFetch(brokerId, BROKER_EPOCH, epoch, -1, logStartOffset, fetchOffset));
+                .onFollowerFetch(
+                        new FollowerFetch(brokerId, BROKER_EPOCH, epoch, -1, logStartOffset, fetchOffset, false));
     }
 
     static void assertError(Errors expected, Executable action) {

@@ -354,7 +354,7 @@ class PartitionTest {
         int epoch = partition.state().leaderEpoch();
         return partition
                 .inSyncSet()
-                .onFollowerFetch(new FollowerFetch(brokerId, -1, epoch, -1, logStartOffset, fetchOffset));
+                .onFollowerFetch(new FollowerFetch(brokerId, -1, epoch, -1, logStartOffset, fetchOffset, false));
     }
 
     private static LeaderAndIsrState leaderAndIsr(int leader, int leaderEpoch, int partitionEpoch, List<Integer> isr) {

@@ -7,6 +7,7 @@ import io.barnabas.common.message.FetchRequestData.FetchPartition;
 import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchRequestData.ForgottenTopic;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.partition.FollowerFetch;
 import io.barnabas.server.fetcher.LogUpdater.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,6 +35,9 @@ final class FetchSessionClient {
         /** Whether the next request must contain it. */
         private boolean changed;
 
+        /** Whether the leader has last been told that its disk is full. */
+        private boolean reportedFull;
+
         boolean isWanted() {
             return wanted;
         }
@@ -55,6 +59,7 @@ final class FetchSessionClient {
     private int sessionId = NO_SESSION;
     private int epoch = INITIAL_EPOCH;
     private short version;
+    private boolean isSpaceCheckDue;
 
     FetchSessionClient(FetcherConfig config) {
         this.config = config;
@@ -130,9 +135,20 @@ final class FetchSessionClient {
         }
     }
 
+    /** Makes the next request tell the leader of each partition whose disk has become full, or has room again, even if it is idle. */
+    void checkSpace() {
+        isSpaceCheckDue = true;
+    }
+
     /** Returns the next request. There must be a partition to fetch or to remove. */
     FetchRequestData next() {
         chooseVersion();
+        if (isSpaceCheckDue) {
+            isSpaceCheckDue = false;
+            wanted.values().stream()
+                    .filter(partition -> partition.isDiskFull() != partition.sessionEntry.reportedFull)
+                    .forEach(this::markChanged);
+        }
         FetchRequestData request = new FetchRequestData();
         request.setSessionId(sessionId).setSessionEpoch(epoch);
         if (epoch == INITIAL_EPOCH) {
@@ -255,6 +271,8 @@ final class FetchSessionClient {
 
     private FetchPartition positionOf(FollowedPartition partition) {
         Position position = partition.position();
+        boolean isFull = partition.isDiskFull();
+        partition.sessionEntry.reportedFull = isFull;
         return new FetchPartition()
                 .setPartition(partition.topicPartition().partition())
                 .setCurrentLeaderEpoch(partition.leaderEpoch())
@@ -262,7 +280,11 @@ final class FetchSessionClient {
                 .setLastFetchedEpoch(config.versions().reportsDivergence() ? position.lastFetchedEpoch() : -1)
                 .setLogStartOffset(position.firstReadableOffset())
                 .setPartitionMaxBytes(
-                        partition.isDiskFull() ? 1 : config.replication().fetchMaxBytes());
+                        isFull
+                                ? FollowerFetch.MAX_BYTES_IF_FULL
+                                : Math.max(
+                                        FollowerFetch.MAX_BYTES_IF_FULL + 1,
+                                        config.replication().fetchMaxBytes()));
     }
 
     private List<ForgottenTopic> forgottenTopics() {

@@ -166,9 +166,13 @@ final class ReplicaFetcher {
         command(() -> onRemoved(partition));
     }
 
-    /** Ends the fetcher's backoff, because the leader may be back. */
+    /**
+     * Reacts to a role that the controller has repeated. The backoff ends, because the leader may be back. The disk space is checked,
+     * because a disk that becomes full or has room again requests its roles.
+     */
     void wake() {
         command(() -> {
+            session.checkSpace();
             if (activity == Activity.BACKING_OFF) {
                 backoffs++;
                 activity = Activity.IDLE;

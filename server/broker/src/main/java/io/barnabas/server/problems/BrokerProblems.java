@@ -200,8 +200,9 @@ public final class BrokerProblems {
     private DescribedProblem fullDirectories() {
         DescribedProblem problem = problem(
                 ProblemKind.FULL_DIRECTORIES,
-                "Their leaders refuse writes, and their followers pause, until there is free space. Enlarge the volume,"
-                        + " or delete records. For a tiered topic, lower local.retention.ms, which loses none. This"
+                "Their followers pause until there is free space. Their leaders hand over to an in-sync replica with"
+                        + " room, and refuse writes if there is none. Enlarge the volume, or delete"
+                        + " records. For a tiered topic, lower local.retention.ms, which loses none. This"
                         + " deletes those of a topic after one day, read or not, also in the tier:",
                 "bin/kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type topics --entity-name TOPIC"
                         + " --add-config retention.ms=86400000");

@@ -63,12 +63,23 @@ final class IsrManager {
         return metrics.meter(MetricName.of("kafka.server", "ReplicaManager", name), unit);
     }
 
-    /** Checks for lagging followers twice per replica.lag.time.max.ms, until the scheduler is shut down. */
-    void start(ScheduledExecutorService timer, PartitionRegistry partitions, long lagTimeMaxMs) {
+    /**
+     * Checks for lagging followers twice per replica.lag.time.max.ms, until the scheduler is shut down.
+     *
+     * @param furtherCheck runs for each partition at the same times
+     */
+    void start(
+            ScheduledExecutorService timer,
+            PartitionRegistry partitions,
+            long lagTimeMaxMs,
+            Consumer<HostedPartition> furtherCheck) {
         scheduler = timer;
         long intervalMs = Math.max(1, lagTimeMaxMs / 2);
         timer.scheduleWithFixedDelay(
-                () -> checkAll(partitions, this::maybeShrink), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+                () -> checkAll(partitions, furtherCheck.andThen(this::maybeShrink)),
+                intervalMs,
+                intervalMs,
+                TimeUnit.MILLISECONDS);
     }
 
     private void checkAll(PartitionRegistry partitions, Consumer<HostedPartition> check) {
@@ -98,7 +109,8 @@ final class IsrManager {
     /** Updates a follower's progress from its fetch. Thread-safe. */
     void onFollowerFetch(HostedPartition hosted, FetchPartition position) {
         Partition partition = hosted.partition();
-        if (partition.inSyncSet().isKnown(position, position.fetcherLogStartOffset(), resolutionMs)) {
+        boolean isFull = position.maxBytes() == FollowerFetch.MAX_BYTES_IF_FULL;
+        if (partition.inSyncSet().isKnown(position, position.fetcherLogStartOffset(), isFull, resolutionMs)) {
             return;
         }
         // Old versions carry no leader epoch: assume the current one.
@@ -111,7 +123,8 @@ final class IsrManager {
                 leaderEpoch,
                 position.lastFetchedEpoch(),
                 position.fetcherLogStartOffset(),
-                position.fetchOffset());
+                position.fetchOffset(),
+                isFull);
         // Only the latest position waits. A busy follower repeats it for each idle partition of a disk that hangs.
         Map<Integer, FollowerFetch> waiting = hosted.waitingFollowerFetches();
         if (waiting.put(fetch.brokerId(), fetch) == null) {
@@ -135,6 +148,10 @@ final class IsrManager {
         IsrProposal proposal = inSyncSet.maybeExpand(fetch.brokerId());
         if (proposal != null) {
             submit(hosted, proposal);
+        }
+        if (fetch.isFull()) {
+            // Writes with acks=all would otherwise wait for the next periodic check.
+            maybeShrink(hosted);
         }
         if (outcome == InSyncSet.FetchOutcome.HIGH_WATERMARK_MOVED) {
             hosted.onHighWatermark();

@@ -220,7 +220,7 @@ public final class ReplicaManager {
      * @param logMover copies logs to other log directories
      */
     public void start(ScheduledExecutorService scheduler, ScheduledExecutorService logMover) {
-        isrManager.start(scheduler, partitions, lagTimeMaxMs);
+        isrManager.start(scheduler, partitions, lagTimeMaxMs, damaged::checkSuccessors);
         logDirMoves.start(logMover);
     }
 

@@ -159,6 +159,13 @@ final class LocalLog {
         }
     }
 
+    /** Whether appends are refused for lack of disk space. */
+    boolean isFull() {
+        return context.mayUseReserve()
+                ? logDir().space().isExhausted()
+                : logDir().space().isFull();
+    }
+
     LogOffsetMetadata logEndOffsetMetadata() {
         return logEndOffset;
     }

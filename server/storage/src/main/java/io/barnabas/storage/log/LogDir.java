@@ -82,6 +82,8 @@ public final class LogDir implements AutoCloseable {
     private volatile @Nullable FileChannel lockChannel;
     private volatile boolean hasOtherVolumes;
     private volatile boolean stamped;
+    private volatile boolean wasFull;
+    private volatile boolean wasExhausted;
     private volatile boolean stampWithdrawn;
 
     /**
@@ -359,9 +361,15 @@ public final class LogDir implements AutoCloseable {
 
     /**
      * Whether the roles of logs with gaps should be requested again. The controller sends none to a replica that has refused its last one.
-     * Call it once a second: the backoff doubles, up to four minutes.
+     * Call it once a second: the backoff doubles, up to four minutes. It starts anew when the disk becomes full or has room again, because
+     * that changes which replicas should lead.
      */
     public boolean isGapReportDue(BooleanSupplier hasGaps) {
+        if (wasFull != space.isFull() || wasExhausted != space.isExhausted()) {
+            wasFull = space.isFull();
+            wasExhausted = space.isExhausted();
+            onGap();
+        }
         long ticks = gapTicks.updateAndGet(before -> before < 0 ? before : before + 1);
         if (ticks <= 0 || (Long.bitCount(ticks) > 1 && ticks % MAX_GAP_BACKOFF_TICKS != 0)) {
             return false;

@@ -135,11 +135,18 @@ public final class LogRepair {
         return failure instanceof CorruptRecordException || failure instanceof CorruptIndexException;
     }
 
-    /** Returns whether the log is damaged, for the controller. Roles are requested until the controller has heard of the damage's end. */
+    /**
+     * Returns whether the controller should elect this replica last, because it would hand the leadership on. Roles are requested until the
+     * controller has heard that this has ended.
+     */
     public boolean reportDamage() {
-        boolean damaged = hasGaps() || isCorrupt();
+        boolean damaged = isUnfitToLead();
         damageReported = damaged;
         return damaged;
+    }
+
+    private boolean isUnfitToLead() {
+        return hasGaps() || isCorrupt() || withheld || local.isFull();
     }
 
     /** The offset before the first segment with records, if {@link #skipGaps} would pass it; otherwise -1. */
@@ -321,7 +328,7 @@ public final class LogRepair {
 
     /** Whether a later role may end a problem of this log. */
     public boolean awaitsRole() {
-        return hasGaps() || isCorrupt() || isIncomplete() || withheld || markFailed || damageReported;
+        return isUnfitToLead() || isIncomplete() || markFailed || damageReported;
     }
 
     /** Marks the copy in another log directory as incomplete or withheld if this log is. The copy also takes over a due report. */

@@ -100,9 +100,7 @@ public final class UnifiedLog implements PartitionLog, TieredLog, RewritableLog 
 
     @Override
     public boolean isFull() {
-        return local.context().mayUseReserve()
-                ? logDir().space().isExhausted()
-                : logDir().space().isFull();
+        return local.isFull();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.LeaderAndIsrState;
+import io.barnabas.partition.Partition;
 import io.barnabas.server.replica.hosted.HostedPartition;
 import io.barnabas.server.replica.logs.PartitionLogs;
 import io.barnabas.storage.log.LogRepair;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * fill. It keeps its gap, because as a leader with a higher log start offset it would make the others delete those records.
  *
  * <p>A log that a coordinator has found corrupt also follows as it is. No load has proved yet that the other copies are better.
+ *
+ * <p>A leader whose disk is full refuses its role in the same way, but only beside a whole in-sync replica that has room. It then follows.
  *
  * <p>A log that is older than an erasure is copied anew too, but is withheld where a damaged one would be served. As the only in-sync
  * replica it keeps the lead, so that no shorter log is elected. Until its new copy is complete, elections see the end of the old log,
@@ -127,6 +130,7 @@ public final class DamagedReplicas {
             throw refusal("Its log is being copied anew and is incomplete, so another replica has to lead.");
         }
         if (!repair.hasGaps() && !repair.isWithheld() && !repair.isCorrupt()) {
+            throwIfFullBesideSuccessor(hosted.partition(), role, repair);
             return log;
         }
         boolean leads = role.leaderId() == brokerId;
@@ -137,10 +141,7 @@ public final class DamagedReplicas {
             return log;
         }
         long now = nowMs.getAsLong();
-        QueryResults known = surveys.get(repair);
-        if (known == null || now - known.requestedMs() >= GRACE_MS) {
-            known = new QueryResults(now, Map.of());
-        }
+        QueryResults known = recentResults(repair);
         List<Response> inSync =
                 role.isr().stream().filter(id -> id != brokerId).map(known::of).toList();
         if (!role.isr().contains(brokerId)) {
@@ -171,6 +172,37 @@ public final class DamagedReplicas {
         }
         survey(tp, role, repair, known);
         return log;
+    }
+
+    /** The successor must be whole too, because a damaged one would hand the leadership back. */
+    private void throwIfFullBesideSuccessor(Partition partition, LeaderAndIsrState role, LogRepair repair) {
+        List<Integer> successors = partition.inSyncSet().successorsIfFull();
+        // In a new epoch, the followers' progress is not known yet.
+        if (successors.isEmpty() || role.leaderEpoch() != partition.state().leaderEpoch()) {
+            return;
+        }
+        QueryResults known = recentResults(repair);
+        if (successors.stream().map(known::of).anyMatch(Response.WHOLE::equals)) {
+            // It must follow soon, because only then does it learn of deleted records, which free its disk.
+            repair.requestRole();
+            throw new ApiException(
+                    Errors.KAFKA_STORAGE_ERROR,
+                    "Its disk is full, so another replica has to lead. See \"Full disks\" in docs/storage.md");
+        }
+        survey(partition.topicPartition(), role, repair, known);
+    }
+
+    /** Requests the role of a leader with a full disk again if it can hand over now. Call it periodically. Never blocks. */
+    public void checkSuccessors(HostedPartition hosted) {
+        if (!hosted.partition().inSyncSet().successorsIfFull().isEmpty()) {
+            logs.repair(hosted.partition().topicPartition()).ifPresent(LogRepair::requestRole);
+        }
+    }
+
+    private QueryResults recentResults(LogRepair repair) {
+        long now = nowMs.getAsLong();
+        QueryResults known = surveys.get(repair);
+        return known == null || now - known.requestedMs() >= GRACE_MS ? new QueryResults(now, Map.of()) : known;
     }
 
     /** Queries the other replicas. A new result makes the broker request its role again soon. */

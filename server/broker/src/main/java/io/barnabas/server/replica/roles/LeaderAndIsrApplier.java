@@ -36,6 +36,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Gives partitions the roles that the controller decided on (LeaderAndIsr). One request at a time. */
 public final class LeaderAndIsrApplier {
@@ -296,11 +297,14 @@ public final class LeaderAndIsrApplier {
                     brokerId,
                     partition.topicPartition());
         } else {
-            LOG.error(
-                    "[Broker id={}] Partition {} cannot be served: {}",
-                    brokerId,
-                    partition.topicPartition(),
-                    failure.getMessage());
+            // A full disk is reported once for all its partitions, and ends without a repair.
+            boolean isFull = partition.log() != null && partition.log().isFull();
+            LOG.atLevel(isFull ? Level.WARN : Level.ERROR)
+                    .log(
+                            "[Broker id={}] Partition {} cannot be served: {}",
+                            brokerId,
+                            partition.topicPartition(),
+                            failure.getMessage());
         }
     }
 
