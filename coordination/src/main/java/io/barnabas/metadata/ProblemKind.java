@@ -19,6 +19,7 @@ public enum ProblemKind {
     MISSING_SEGMENTS("Replicas with missing segments"),
     FAILED_LOADS("Logs that a coordinator cannot load"),
     WITHHELD_LOGS("Logs that are older than an erasure"),
+    ERASING_LOGS("Logs that are not served until their erasure ends"),
     FAILED_KEY_CHECK("Failed check of the master key"),
     POSTPONED_LOGS("Postponed logs"),
     OTHER_TOPIC_ID("Logs with another topic id"),

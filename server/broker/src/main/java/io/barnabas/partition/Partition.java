@@ -562,7 +562,7 @@ public final class Partition {
         if (withheld) {
             throw new ApiException(
                     Errors.NOT_LEADER_OR_FOLLOWER,
-                    "The log of " + topicPartition + " on broker " + localBrokerId + " is older than an erasure");
+                    "The log of " + topicPartition + " on broker " + localBrokerId + " may have erased records");
         }
     }
 

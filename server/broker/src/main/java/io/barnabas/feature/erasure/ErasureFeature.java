@@ -9,7 +9,7 @@ import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Erasure of records by their keys. It is created before the logs load, because a replica that was away erases then. */
+/** Erasure of records by their keys. It is created before the logs load, because a replica that was away must not serve before it has erased. */
 public final class ErasureFeature implements Feature {
     private final StorageContext context;
     private final ErasureRunner erasures;

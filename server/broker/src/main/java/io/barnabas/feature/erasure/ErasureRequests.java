@@ -154,7 +154,7 @@ public final class ErasureRequests {
         List<String> accepted = new ArrayList<>();
         for (UnifiedLog log : rewrites.logs().allLogs()) {
             TopicPartition partition = log.topicPartition();
-            if (!log.repair().isWithheld() || !topics.contains(partition.topic())) {
+            if (!log.repair().isOutdated() || !topics.contains(partition.topic())) {
                 continue;
             }
             if (erasures.leads(partition)) {

@@ -40,7 +40,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,7 +94,7 @@ public final class ErasureRunner implements AutoCloseable {
     }
 
     /**
-     * Registers the metrics and the hook that erases logs while they load.
+     * Registers the metrics and the hook that withholds the logs which may have erased records.
      *
      * @param executor runs light work that does not block
      */
@@ -354,8 +353,13 @@ public final class ErasureRunner implements AutoCloseable {
 
     private final class AtStart implements LoadHook {
         @Override
-        public boolean hasWork(TopicPartition partition) {
-            return open.values().stream().anyMatch(each -> each.concerns(partition));
+        public void onLoaded(TopicPartition partition) {
+            open.values().forEach(each -> each.onLoaded(partition));
+        }
+
+        @Override
+        public boolean mustErase(TopicPartition partition) {
+            return open.values().stream().anyMatch(each -> each.withholds(partition));
         }
 
         @Override
@@ -366,15 +370,6 @@ public final class ErasureRunner implements AutoCloseable {
         @Override
         public boolean isOutdated(UnifiedLog log) throws IOException {
             return ages.isOutdated(log);
-        }
-
-        @Override
-        public void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException {
-            for (OpenErasure each : open.values()) {
-                if (each.concerns(log.topicPartition())) {
-                    each.eraseAtStart(log, cancelled);
-                }
-            }
         }
     }
 }

@@ -120,9 +120,12 @@ final class LogErasure {
      */
     boolean isDue(UnifiedLog log, long endOffset, long committed, Time time) {
         Proof held = proofOf(log, endOffset, committed);
-        return (held == null || held.isUnblocked())
-                && log.highWatermark() >= committed
-                && (problem.isEmpty() || time.nanoseconds() - failedNs >= RETRY_NS);
+        return (held == null || held.isUnblocked()) && log.highWatermark() >= committed && mayTry(time);
+    }
+
+    /** Whether the backoff after a failure is over. */
+    boolean mayTry(Time time) {
+        return problem.isEmpty() || time.nanoseconds() - failedNs >= RETRY_NS;
     }
 
     boolean isProven(UnifiedLog log, long endOffset, long committed) {

@@ -18,6 +18,7 @@ import io.barnabas.storage.tier.MetadataRecords;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,6 +55,9 @@ final class OpenErasure {
     private final Map<TopicPartition, MarkFailure> markFailures = new ConcurrentHashMap<>();
     /** The partitions whose work is queued or runs. */
     private final Set<TopicPartition> busy = ConcurrentHashMap.newKeySet();
+
+    /** The partitions whose logs were loaded without a receipt, and have not been rewritten since. */
+    private final Set<TopicPartition> withheld = ConcurrentHashMap.newKeySet();
 
     private volatile boolean sweeps;
     private volatile View view;
@@ -102,9 +106,10 @@ final class OpenErasure {
         view = new View(progress);
     }
 
-    /** Aborts its work. */
+    /** Aborts its work, and lets its logs be served as they are. */
     void end() {
         ended = true;
+        withheld.forEach(this::release);
     }
 
     /** The partitions that still exist, and have no end offset. */
@@ -115,19 +120,48 @@ final class OpenErasure {
                 .toList();
     }
 
-    /** Whether a log that is being loaded may have the keys. */
-    boolean concerns(TopicPartition partition) {
+    /** Notes a log that was just loaded. If it may have the keys, it is not served until it has been rewritten. */
+    void onLoaded(TopicPartition partition) {
         View now = view;
-        return now.ends().containsKey(partition)
-                && !now.progress().receipt(partition, brokerId).isConfirmed();
+        if (now.ends().containsKey(partition)
+                && !now.progress().receipt(partition, brokerId).isConfirmed()) {
+            withheld.add(partition);
+        }
     }
 
-    /** Erases a log before it is served. Whatever it has is older than an end offset that is pinned later. */
-    void eraseAtStart(UnifiedLog log, BooleanSupplier cancelled) throws IOException {
-        long end = requireNonNull(view.ends().get(log.topicPartition()));
-        if (isOfTopic(log) && !log.tier().isTiered()) {
-            erase(log, end == Erasure.UNFIXED ? Long.MAX_VALUE : end, cancelled);
+    boolean withholds(TopicPartition partition) {
+        return withheld.contains(partition);
+    }
+
+    /**
+     * Starts to erase a withheld log. That must wait for neither the end offset nor the high watermark, because both may need this replica
+     * to be served. Whatever the log has is older than an end offset that is pinned later, because it does not grow meanwhile.
+     */
+    private void eraseWithheld(TopicPartition partition, long end, Runnable onWorked) {
+        // A postponed log is not there yet, and the copy in another directory would bring the records back.
+        if (busy.contains(partition) || logs.copies().hasOtherLog(partition)) {
+            return;
         }
+        UnifiedLog log = logs.getLog(partition).filter(this::isOfTopic).orElse(null);
+        if (log == null || log.tier().isTiered()) {
+            release(partition);
+        } else if (of(partition).mayTry(rewrites.time())) {
+            busy.add(partition);
+            PlatformFiles.Change work = () -> {
+                erase(log, end == Erasure.UNFIXED ? Long.MAX_VALUE : end);
+                if (!logs.copies().hasOtherLog(partition)
+                        && logs.getLog(partition).equals(Optional.of(log))) {
+                    release(partition);
+                }
+            };
+            submit(log.size(), work, () -> busy.remove(partition), onWorked);
+        }
+    }
+
+    /** The replica is served from its next role on. */
+    private void release(TopicPartition partition) {
+        withheld.remove(partition);
+        logs.getLog(partition).ifPresent(log -> log.repair().requestRole());
     }
 
     /** Whether a log belongs to the erasure's topic, and not to a later one of the same name. */
@@ -136,7 +170,7 @@ final class OpenErasure {
         return wanted.equals(Uuid.ZERO_UUID) || log.topicId().orElse(wanted).equals(wanted);
     }
 
-    private void erase(UnifiedLog log, long end, BooleanSupplier cancelled) throws IOException {
+    private void erase(UnifiedLog log, long end) throws IOException {
         of(log.topicPartition())
                 .erase(
                         id,
@@ -144,7 +178,7 @@ final class OpenErasure {
                         keys,
                         end,
                         rewrites.rewriter(),
-                        () -> ended || cancelled.getAsBoolean() || log.tier().isTiered(),
+                        () -> ended || log.tier().isTiered(),
                         rewrites.time());
         markIfErased(log, end);
     }
@@ -206,7 +240,10 @@ final class OpenErasure {
             UnifiedLog log = logs.getLog(partition).filter(this::isOfTopic).orElse(null);
             clean &= !logs.copies().hasOtherLog(partition)
                     || !progress().replicas().containsKey(partition);
-            if (log == null || end == Erasure.UNFIXED) {
+            if (withholds(partition)) {
+                clean = false;
+                eraseWithheld(partition, end, onWorked);
+            } else if (log == null || end == Erasure.UNFIXED) {
                 clean &= !replica;
             } else if (log.tier().isTiered()) {
                 // A segment must not change while it is copied.
@@ -216,7 +253,7 @@ final class OpenErasure {
                 clean &= of(partition).isProven(log, end, committed);
                 if (!busy.contains(partition) && of(partition).isDue(log, end, committed, rewrites.time())) {
                     busy.add(partition);
-                    submit(log.size(), () -> erase(log, end, () -> false), () -> busy.remove(partition), onWorked);
+                    submit(log.size(), () -> erase(log, end), () -> busy.remove(partition), onWorked);
                 } else if (!busy.contains(partition) && isMarkDue(log, end)) {
                     busy.add(partition);
                     submit(0, () -> markIfErased(log, end), () -> busy.remove(partition), onWorked);

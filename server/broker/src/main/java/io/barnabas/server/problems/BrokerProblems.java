@@ -123,7 +123,7 @@ public final class BrokerProblems {
                                         hangingDirectories(),
                                         fullDirectories(),
                                         waitingCleanings()),
-                                List.of(gaps(), failedLoads(), withheldLogs(), failedKeyCheck()),
+                                List.of(gaps(), failedLoads(), withheldLogs(), erasingLogs(), failedKeyCheck()),
                                 offlineReplicas(),
                                 List.of(stalledLeaders()),
                                 List.of(stuckFollowers(), HeldTombstones.describe(holds.get(), metadata.image())),
@@ -278,13 +278,26 @@ public final class BrokerProblems {
                         + " docs/erasure.md.",
                 "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --key-file KEYS --execute --no-wait",
                 "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --accept-restored");
+        return addWithheld(problem, true, " waits for a leader that serves.");
+    }
+
+    private DescribedProblem erasingLogs() {
+        DescribedProblem problem = problem(
+                ProblemKind.ERASING_LOGS,
+                "The broker has started during an erasure, and serves each of these logs when it has rewritten it. Wait, or"
+                        + " raise log.cleaner.io.max.bytes.per.second. This shows whether the erasure fails:",
+                "bin/kafka-erase.sh --bootstrap-server HOST:PORT --status");
+        return addWithheld(problem, false, " does not follow yet.");
+    }
+
+    private DescribedProblem addWithheld(DescribedProblem problem, boolean outdated, String ofFollower) {
         replicas.forEachHosted((tp, hosted) -> {
-            if (hosted.partition().isWithheld()) {
+            if (hosted.partition().isWithheld()
+                    && logs.getLog(tp)
+                            .filter(log -> log.repair().isOutdated() == outdated)
+                            .isPresent()) {
                 boolean leads = hosted.partition().state() instanceof Leader;
-                add(
-                        problem.setOutage(problem.outage() || leads),
-                        tp.topic(),
-                        tp + (leads ? " leads." : " waits for a leader that serves."));
+                add(problem.setOutage(problem.outage() || leads), tp.topic(), tp + (leads ? " leads." : ofFollower));
             }
         });
         return problem;
@@ -325,8 +338,7 @@ public final class BrokerProblems {
         DescribedProblem postponed = problem(
                 ProblemKind.POSTPONED_LOGS,
                 "They are offline and unchanged, so do not delete them. The broker tries again every few seconds."
-                        + " Restore the master key or the access to Vault, free disk space, or abandon an erasure that"
-                        + " fails (kafka-erase.sh --abandon). To list the logs:",
+                        + " Restore the master key or the access to Vault, or free disk space. To list the logs:",
                 "bin/kafka-encryption.sh --bootstrap-server HOST:PORT --status");
         DescribedProblem otherId = problem(
                 ProblemKind.OTHER_TOPIC_ID,

@@ -94,8 +94,10 @@ final class IsrManager {
     }
 
     private void maybeShrink(HostedPartition hosted) {
-        // Followers cannot catch up with a stalled leader, and one of them may have to take over.
-        if (!hosted.isStalled() && hosted.partition().inSyncSet().needsShrink()) {
+        // Followers cannot catch up with a stalled or withheld leader, and one of them may have to take over.
+        if (!hosted.isStalled()
+                && !hosted.partition().isWithheld()
+                && hosted.partition().inSyncSet().needsShrink()) {
             hosted.executeAlways(() -> {
                 IsrProposal proposal = hosted.partition().inSyncSet().maybeShrink();
                 if (proposal != null) {

@@ -90,6 +90,38 @@ class OpenErasureTest {
         return erasure.receipts().getOrDefault(TP, Receipt.NONE);
     }
 
+    private void eraseAtStart() {
+        erasure.onLoaded(TP);
+        round();
+        assertFalse(erasure.withholds(TP));
+    }
+
+    @Test
+    void shouldWithholdALoadedLogUntilItIsRewrittenEvenWithoutAnEndOffset() throws IOException {
+        erasure.update(progress(Erasure.UNFIXED, BROKER));
+        erasure.onLoaded(TP);
+
+        erasure.work(() -> {});
+        assertTrue(erasure.withholds(TP));
+        thread.runAll();
+
+        assertFalse(erasure.withholds(TP));
+        assertFalse(logs.isOnDisk("alice"));
+    }
+
+    @Test
+    void shouldWithholdALogWhoseErasureFailsUntilThatIsAbandoned() throws IOException {
+        // Given
+        Files.createDirectories(logs.log().directory().resolve("00000000000000000000.log.cleaned/obstacle"));
+        erasure.onLoaded(TP);
+
+        // When / Then
+        assertFalse(round().problem().isEmpty());
+        assertTrue(erasure.withholds(TP));
+        erasure.end();
+        assertFalse(erasure.withholds(TP));
+    }
+
     @Test
     void shouldClearLeftoverDirectoriesBeforeItConfirms() throws IOException {
         Path segment = logs.log().logSegments().get(0).logFile();
@@ -104,7 +136,7 @@ class OpenErasureTest {
     void shouldNeitherRewriteNorConfirmATieredLog() throws IOException {
         logs.tier(true, false);
 
-        erasure.eraseAtStart(logs.log(), () -> false);
+        eraseAtStart();
         Receipt receipt = round();
 
         assertTrue(receipt.problem().startsWith("The topic is tiered"), receipt.problem());
@@ -194,7 +226,7 @@ class OpenErasureTest {
     @Test
     void shouldMarkALogThatWasErasedAtTheStartOnlyWhenItCannotCopyTheKeysAnyMore() throws IOException {
         erasure.update(progress(Erasure.UNFIXED, BROKER));
-        erasure.eraseAtStart(logs.log(), () -> false);
+        eraseAtStart();
         assertTrue(logs.log().repair().erasureMark().further().isEmpty());
 
         erasure.update(progress(END, BROKER));
@@ -219,7 +251,7 @@ class OpenErasureTest {
     void shouldEraseWhatALogGotBetweenTheStartAndAMoveAway() throws IOException {
         // Given a log that was erased at the start, and has grown since
         erasure.update(progress(Erasure.UNFIXED, BROKER));
-        erasure.eraseAtStart(logs.log(), () -> false);
+        eraseAtStart();
         logs.append(2, "alice");
 
         // When the end offset is pinned after the partition has moved to another broker
@@ -246,7 +278,7 @@ class OpenErasureTest {
         erasure.update(progress(34, BROKER));
 
         // When
-        erasure.eraseAtStart(logs.log(), () -> false);
+        eraseAtStart();
         Receipt receipt = round();
 
         // Then
@@ -274,7 +306,7 @@ class OpenErasureTest {
         erasure.update(progress(33, BROKER));
 
         // When
-        erasure.eraseAtStart(logs.log(), () -> false);
+        eraseAtStart();
         Receipt receipt = round();
 
         // Then
@@ -296,7 +328,7 @@ class OpenErasureTest {
         logs.start();
         erasure = open(33);
 
-        erasure.eraseAtStart(logs.log(), () -> false);
+        eraseAtStart();
 
         assertTrue(round().isConfirmed());
         assertFalse(logs.isOnDisk("alice"));

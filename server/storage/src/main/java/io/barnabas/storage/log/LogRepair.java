@@ -56,7 +56,8 @@ public final class LogRepair {
 
     private final AtomicBoolean flushing = new AtomicBoolean();
     private volatile ErasureMark erasureMark = ErasureMark.NONE;
-    private volatile boolean withheld;
+    private volatile boolean outdated;
+    private volatile boolean erasing;
     private volatile boolean markFailed;
     private volatile boolean damageReported;
     private volatile @Nullable Exception loadFailure;
@@ -146,7 +147,7 @@ public final class LogRepair {
     }
 
     private boolean isUnfitToLead() {
-        return hasGaps() || isCorrupt() || withheld || local.isFull();
+        return hasGaps() || isCorrupt() || isWithheld() || local.isFull();
     }
 
     /** The offset before the first segment with records, if {@link #skipGaps} would pass it; otherwise -1. */
@@ -300,15 +301,21 @@ public final class LogRepair {
         }
     }
 
-    /** Whether the log was older than a finished erasure at its last role. It is not served then. */
+    /** Whether the log is not served, because it is {@link #isOutdated outdated}, or had yet to be rewritten for an erasure at its last role. */
     public boolean isWithheld() {
-        return withheld;
+        return outdated || erasing;
     }
 
-    /** Sets whether the log is withheld. While it is, its role is requested from the controller again and again. */
-    public void setWithheld(boolean isWithheld) {
-        boolean begins = isWithheld && !withheld;
-        withheld = isWithheld;
+    /** Whether the log was older than a finished erasure at its last role. The keys are not known any more, so only a new copy helps. */
+    public boolean isOutdated() {
+        return outdated;
+    }
+
+    /** Sets the reasons for which the log is withheld. While it is, its role is requested from the controller again and again. */
+    public void setWithheld(boolean isOutdated, boolean mustErase) {
+        boolean begins = (isOutdated || mustErase) && !isWithheld();
+        outdated = isOutdated;
+        erasing = mustErase;
         markFailed = false;
         if (begins) {
             requestRole();
@@ -333,7 +340,7 @@ public final class LogRepair {
 
     /** Marks the copy in another log directory as incomplete or withheld if this log is. The copy also takes over a due report. */
     public void passMarkTo(LogRepair copy) {
-        copy.setWithheld(withheld);
+        copy.setWithheld(outdated, erasing);
         if (damageReported) {
             copy.damageReported = true;
             copy.requestRole();

@@ -3,23 +3,19 @@ package io.barnabas.storage.manager;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.UnifiedLog;
 import java.io.IOException;
-import java.util.function.BooleanSupplier;
 
-/** Work that a log needs after it is loaded and before it is served. It runs on the thread that loads the log. */
+/** Tells which logs may have erased records, and so must not be served as they are. */
 public interface LoadHook {
-    /** The hook that has no work for any log. */
-    LoadHook NONE = new LoadHook() {
-        @Override
-        public boolean hasWork(TopicPartition partition) {
-            return false;
-        }
+    /** The hook of a broker without erasures. */
+    LoadHook NONE = new LoadHook() {};
 
-        @Override
-        public void prepare(UnifiedLog log, BooleanSupplier cancelled) {}
-    };
+    /** Called on the thread that has loaded the partition's log, before anybody else can use that log. */
+    default void onLoaded(TopicPartition partition) {}
 
-    /** Whether the partition's log needs work. */
-    boolean hasWork(TopicPartition partition);
+    /** Whether the log was loaded during an erasure, and has not been rewritten for it yet. Called before each role. */
+    default boolean mustErase(TopicPartition partition) {
+        return false;
+    }
 
     /** Whether a log of this topic that was no replica for some time may have records that the replicas have erased. */
     default boolean mayHaveErasedRecords(String topic) {
@@ -30,7 +26,4 @@ public interface LoadHook {
     default boolean isOutdated(UnifiedLog log) throws IOException {
         return false;
     }
-
-    /** Does the work on a loaded log. If it throws, the log stays offline until a later attempt succeeds. */
-    void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException;
 }

@@ -2,7 +2,6 @@ package io.barnabas.storage.manager;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.log.LoadCancelledException;
 import io.barnabas.storage.log.LogLoader;
@@ -75,7 +74,7 @@ final class LoadJob {
             if (!hasLostRecords) {
                 log.repair().onLoadedWithoutLoss();
             }
-            prepare(log);
+            hook.onLoaded(topicPartition);
             throwIfCancelled();
             loaded = true;
             onLoaded.accept(log);
@@ -100,27 +99,6 @@ final class LoadJob {
                 hasLostRecords = true;
                 directory.onLostRecords(topicPartition);
             }
-        }
-    }
-
-    private void prepare(UnifiedLog log) throws IOException {
-        if (!hook.hasWork(topicPartition)) {
-            return;
-        }
-        try {
-            hook.prepare(log, this::isCancelled);
-            throwIfCancelled();
-        } catch (IOException | RuntimeException e) {
-            // It may have changed the files of a directory that still counts as closed cleanly.
-            try {
-                log.close();
-            } catch (ApiException closing) {
-                // A full disk fails both. The log must still be tried again when there is room.
-                e.addSuppressed(closing);
-                log.lifecycle().closeHandlers();
-            }
-            throwIfCancelled();
-            throw new LoadPostponedException(e);
         }
     }
 

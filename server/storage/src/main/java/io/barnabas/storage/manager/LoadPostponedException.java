@@ -7,7 +7,7 @@ import java.io.IOException;
 final class LoadPostponedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    LoadPostponedException(Exception cause) {
-        super(cause instanceof KeyUnavailableException ? cause.getMessage() : cause.toString(), cause);
+    LoadPostponedException(KeyUnavailableException cause) {
+        super(cause.getMessage(), cause);
     }
 }

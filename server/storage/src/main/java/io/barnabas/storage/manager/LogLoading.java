@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * for each. The broker opens its ports and registers only when that is {@link #done}.
  *
  * <p>While a log is loading, nothing else uses it. It is not flushed, cleaned, checkpointed or served, and its old
- * checkpoints stay. A log that lacks its key or disk space, or whose {@link LoadHook} fails, is <em>postponed</em>: it
+ * checkpoints stay. A log that lacks its key or disk space is <em>postponed</em>: it
  * is offline until {@link #retryPostponed} loads it.
  */
 public final class LogLoading {
@@ -97,9 +97,9 @@ public final class LogLoading {
         this.time = time;
     }
 
-    /** Sets the work that logs need before they are served. Call before they are loaded. */
-    public void setHook(LoadHook work) {
-        hook = work;
+    /** Sets the source that knows the erasures. Call before the logs are loaded. */
+    public void setHook(LoadHook erasures) {
+        hook = erasures;
     }
 
     public LoadHook hook() {

@@ -13,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.common.ManualLoop;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.ControlRecordType;
@@ -31,7 +30,6 @@ import io.barnabas.storage.log.cleaner.LogRewrites;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
-import io.barnabas.storage.manager.LoadHook;
 import io.barnabas.storage.validation.AppendOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,9 +41,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -454,33 +450,5 @@ class ErasedLogTest {
         // Then
         assertEquals(List.of("arrival", "small", "large", "large again"), events);
         assertEquals(41, removed);
-    }
-
-    @Test
-    void shouldServeALogOnlyAfterItsWorkAtTheStart() throws IOException {
-        logs.append(3, "alice", "bob");
-        logs.close();
-        AtomicBoolean fails = new AtomicBoolean(true);
-        logs.hook = new LoadHook() {
-            @Override
-            public boolean hasWork(TopicPartition partition) {
-                return true;
-            }
-
-            @Override
-            public void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException {
-                assertEquals(Optional.empty(), logs.manager.getLog(TP));
-                erase(log, fails.get() ? 2 : 6);
-                if (fails.get()) {
-                    throw new IOException("full");
-                }
-            }
-        };
-
-        assertThrows(ApiException.class, logs.start()::log);
-        fails.set(false);
-        logs.manager.loading().retryPostponed();
-
-        assertEquals(List.of("1:bob", "3:bob", "5:bob"), logs.records());
     }
 }

@@ -148,15 +148,15 @@ class LogRepairTest {
 
     @Test
     void shouldRequestItsRoleOnceWhenItIsWithheld() {
-        log.repair().setWithheld(false);
+        log.repair().setWithheld(false, false);
         assertFalse(hasRequestedRole());
         assertFalse(log.repair().isWithheld());
 
-        log.repair().setWithheld(true);
+        log.repair().setWithheld(true, false);
         assertTrue(hasRequestedRole());
         assertTrue(log.repair().awaitsRole());
 
-        log.repair().setWithheld(true);
+        log.repair().setWithheld(true, false);
         assertFalse(hasRequestedRole(), "the backoff would never grow");
     }
 
@@ -169,14 +169,14 @@ class LogRepairTest {
         log.repair().onMarkFailed();
         assertFalse(hasRequestedRole(), "the backoff would never grow");
 
-        log.repair().setWithheld(false);
+        log.repair().setWithheld(false, false);
         assertFalse(log.repair().awaitsRole());
     }
 
     @Test
     void shouldPassItsMarksToACopyInAnotherDirectory() throws IOException {
         UnifiedLog copy = new LogFixture(root.resolve("other")).create(CONFIG);
-        log.repair().setWithheld(true);
+        log.repair().setWithheld(true, false);
         log.repair().markIncomplete(4);
 
         log.truncation().passDoubtTo(copy.truncation());

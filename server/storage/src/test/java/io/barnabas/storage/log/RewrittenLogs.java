@@ -14,7 +14,6 @@ import io.barnabas.storage.encryption.FakeMasterKey;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.cleaner.SegmentRewriter;
 import io.barnabas.storage.log.segment.LogSegment;
-import io.barnabas.storage.manager.LoadHook;
 import io.barnabas.storage.manager.LogManager;
 import io.barnabas.storage.manager.LogManagers;
 import java.io.IOException;
@@ -41,7 +40,6 @@ public final class RewrittenLogs implements AutoCloseable {
     public final SegmentRewriter rewriter = new SegmentRewriter(Double.MAX_VALUE, Time.SYSTEM);
     final Map<String, String> settings =
             new HashMap<>(Map.of("segment.bytes", "1000", "index.interval.bytes", "100", "retention.ms", "-1"));
-    LoadHook hook = LoadHook.NONE;
     public LogManager manager;
     public Keyring ring;
 
@@ -61,7 +59,6 @@ public final class RewrittenLogs implements AutoCloseable {
                 LogManagers.settings(List.of(root)), LogConfig.of(Map.of()), new ManualLoop(), Time.SYSTEM);
         ring = new Keyring(master, new Random(), Time.SYSTEM);
         manager.keys().use(ring);
-        manager.loading().setHook(hook);
     }
 
     public void load() throws IOException {

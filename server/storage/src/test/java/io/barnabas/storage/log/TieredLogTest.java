@@ -68,7 +68,7 @@ class TieredLogTest extends FiveSegments {
 
     @Test
     void shouldNotCopyALogThatIsOlderThanAnErasure() {
-        log.repair().setWithheld(true);
+        log.repair().setWithheld(true, false);
 
         assertError(Errors.REPLICA_NOT_AVAILABLE, () -> log.tier().prepareCopy(0));
     }

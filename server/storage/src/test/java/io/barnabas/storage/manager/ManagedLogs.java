@@ -5,6 +5,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.encryption.FakeMasterKey;
+import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.DiskWatch;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -72,13 +72,8 @@ final class ManagedLogs implements AutoCloseable {
     void startPostponed(String... dirs) throws IOException {
         hook = new LoadHook() {
             @Override
-            public boolean hasWork(TopicPartition partition) {
-                return true;
-            }
-
-            @Override
-            public void prepare(UnifiedLog log, BooleanSupplier cancelled) throws IOException {
-                throw new IOException("No room for the work before the load");
+            public void onLoaded(TopicPartition partition) {
+                throw new KeyUnavailableException("The key is away.");
             }
         };
         start(dirs);

@@ -93,7 +93,7 @@ class SetAsideLogsTest {
     void shouldKeepALogWhoseCopyIsNotServed() throws IOException {
         StrayDir stray = replace(0);
 
-        logs.append(logs.log(), 0).repair().setWithheld(true);
+        logs.append(logs.log(), 0).repair().setWithheld(true, false);
 
         expectKept(stray);
     }

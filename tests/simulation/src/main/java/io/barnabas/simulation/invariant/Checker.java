@@ -38,6 +38,7 @@ public final class Checker {
         private long highWatermark = -1;
         private long comparedTo;
         private int truncations;
+        private boolean served;
     }
 
     /** @param transactions the known transactions */
@@ -203,6 +204,13 @@ public final class Checker {
         Seen last = seen.computeIfAbsent(partition, p -> new Seen());
         PartitionState state = partition.state();
         long highWatermark = log.highWatermark();
+        if (erasures != null && !last.served && !partition.isWithheld()) {
+            last.served = true;
+            PartitionHistory served = histories.of(log.files().topicId(), partition.topicPartition());
+            if (!served.forgiven) {
+                erasures.onServed(broker.id(), served, log);
+            }
+        }
         if (state == last.state && highWatermark == last.highWatermark && log.truncations() == last.truncations) {
             return;
         }

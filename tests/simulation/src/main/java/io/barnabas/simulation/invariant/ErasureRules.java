@@ -47,7 +47,7 @@ public final class ErasureRules extends Invariant {
         Erasure.State state;
     }
 
-    /** @param unsigned the erasures that were open without this broker's receipt, until it has opened the log */
+    /** @param unsigned the erasures that were open without this broker's receipt, until it serves the log */
     private record Start(SimProcess process, Map<PartitionHistory, List<ErasedKeys>> unsigned) {}
 
     ErasureRules(Histories histories, EventQueue queue) {
@@ -231,12 +231,16 @@ public final class ErasureRules extends Invariant {
 
     @Override
     void onState(int brokerId, PartitionHistory history, WatchedLog log, PartitionState before, PartitionState now) {
-        if (log.real().repair().isWithheld()) {
+        if (log.real().repair().isOutdated()) {
             count("withheld logs");
             if (!leftovers.getOrDefault(history, Set.of()).contains(brokerId)) {
                 violated("broker " + brokerId + " withholds its log of " + history + ", which has missed no erasure");
             }
         }
+    }
+
+    /** Checks a log that had the keys at the broker's start, as soon as it is served. */
+    void onServed(int brokerId, PartitionHistory history, WatchedLog log) {
         List<ErasedKeys> due = starts.get(brokerId).unsigned().remove(history);
         for (ErasedKeys erased : due == null ? List.<ErasedKeys>of() : due) {
             count("erasures at a start");

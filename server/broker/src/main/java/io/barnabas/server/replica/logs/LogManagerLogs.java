@@ -128,7 +128,7 @@ public class LogManagerLogs implements PartitionLogs {
                     stray,
                     reason);
             // Without a topic id, nothing could prove that a later log is its copy.
-            if (log.repair().isWithheld() && log.topicId().isPresent()) {
+            if (log.repair().isOutdated() && log.topicId().isPresent()) {
                 try {
                     long end = log.logEndOffset();
                     new ReplacedLog(log.logStartOffset(), end, log.epochForOffset(end - 1))
@@ -150,14 +150,14 @@ public class LogManagerLogs implements PartitionLogs {
                 log.repair().onMarkFailed();
                 throw log.failed("Error while writing the erasure mark of " + topicPartition, e);
             }
-            if (outdated && !log.repair().isWithheld()) {
+            if (outdated && !log.repair().isOutdated()) {
                 LOG.warn(
                         "{} is older than an erasure of its topic, and is not served. It is copied anew when another"
                                 + " replica leads. If none can, use kafka-erase.sh --accept-restored. See \"Restored"
                                 + " disks\" in docs/erasure.md",
                         log.directory());
             }
-            log.repair().setWithheld(outdated);
+            log.repair().setWithheld(outdated, logManager.loading().hook().mustErase(topicPartition));
         });
     }
 

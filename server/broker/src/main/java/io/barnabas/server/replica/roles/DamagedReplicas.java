@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A log that is older than an erasure is copied anew too, but is withheld where a damaged one would be served. As the only in-sync
  * replica it keeps the lead, so that no shorter log is elected. Until its new copy is complete, elections see the end of the old log,
- * which is put back if it wins. Thread-safe for different partitions.
+ * which is put back if it wins. A log that was loaded during an erasure is withheld in the same way until it has been rewritten, but is
+ * not copied anew. Thread-safe for different partitions.
  */
 public final class DamagedReplicas {
     /** The time in which a replica that has the records can join the ISR, before it would learn a higher log start offset. */
@@ -145,6 +146,10 @@ public final class DamagedReplicas {
         List<Response> inSync =
                 role.isr().stream().filter(id -> id != brokerId).map(known::of).toList();
         if (!role.isr().contains(brokerId)) {
+            if (repair.isWithheld() && !repair.isOutdated()) {
+                // It follows when it has been rewritten.
+                return log;
+            }
             if (known.of(role.leaderId()) == Response.WHOLE) {
                 return replace(
                         hosted,
@@ -281,7 +286,9 @@ public final class DamagedReplicas {
         if (repair.isWithheld()) {
             return new ApiException(
                     Errors.KAFKA_STORAGE_ERROR,
-                    "Its log is older than an erasure, so it leaves the ISR and is copied anew.");
+                    repair.isOutdated()
+                            ? "Its log is older than an erasure, so it leaves the ISR and is copied anew."
+                            : "It has yet to erase records, so it leaves the ISR until it has.");
         }
         return repair.hasGaps()
                 ? refusal("Its log lacks segments that another replica has, so it leaves the ISR.")

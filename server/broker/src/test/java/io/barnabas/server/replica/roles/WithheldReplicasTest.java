@@ -46,7 +46,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +69,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     private PartitionOwner owner;
     private boolean otherServes;
     private boolean isDiskFull;
+    private boolean mustErase;
     private int leaderEpoch = 1;
 
     @Override
@@ -88,12 +88,9 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     }
 
     @Override
-    public boolean hasWork(TopicPartition tp) {
-        return false;
+    public boolean mustErase(TopicPartition tp) {
+        return mustErase;
     }
-
-    @Override
-    public void prepare(UnifiedLog log, BooleanSupplier cancelled) {}
 
     @Override
     public boolean isOutdated(UnifiedLog log) throws IOException {
@@ -201,6 +198,34 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     }
 
     @Test
+    void shouldLeaveTheIsrButKeepItsLogWhileItMustErase() throws IOException {
+        // Given
+        log().repair().updateErasureMark(mark -> CURRENT);
+        mustErase = true;
+        otherServes = true;
+        sendState(0, 0, 1);
+        assertNotServed();
+
+        // When
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, sendState(0, 0, 1));
+        leaderEpoch++;
+        assertEquals(Errors.NONE, sendState(1, 1));
+
+        // Then
+        assertNotServed();
+        assertTrue(log().repair().reportDamage());
+        assertFalse(peers.notified.toString().contains("follow orders-0 of"), peers.notified::toString);
+
+        // When
+        mustErase = false;
+        sendState(1, 1);
+
+        // Then
+        assertEquals(3, log().logEndOffset());
+        assertEquals("follow orders-0 of 1 in epoch 2", peers.notified.get(peers.notified.size() - 1));
+    }
+
+    @Test
     void shouldLeaveTheIsrOnlyBesideAReplicaThatServes() {
         sendState(0, 0, 1);
         assertEquals(Errors.NONE, sendState(0, 0, 1));
@@ -268,7 +293,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
         TopicPartition tp = new TopicPartition("x".repeat(249), 0);
         UnifiedLog old = manager.getOrCreateLog(tp, Optional.of(TOPIC_ID), false);
         old.appendAsLeader(Batches.of("value"), 0);
-        old.repair().setWithheld(true);
+        old.repair().setWithheld(true, false);
         logs.setAside(tp, "It is older than an erasure.");
 
         // When

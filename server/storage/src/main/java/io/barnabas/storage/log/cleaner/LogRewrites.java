@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 public record LogRewrites(LogManager logs, SegmentRewriter rewriter, ScheduledExecutorService thread, Time time) {
     private static final long RETRY_MS = 5_000;
 
-    /** Starts to retry the postponed logs. A retry may have to rewrite its log. Call once, when the logs are loaded. */
+    /** Starts to retry the postponed logs. Call once, when the logs are loaded. */
     public void start() {
         var unused = thread.scheduleWithFixedDelay(
                 () -> runAlone(logs.loading()::retryPostponed), RETRY_MS, RETRY_MS, TimeUnit.MILLISECONDS);

@@ -18,7 +18,7 @@ final class RewriteQueue {
     private final Queue<Task> waiting = new ArrayDeque<>();
 
     private volatile Runnable urgentWork = () -> {};
-    /** The rewriter's thread while it works, or null. Logs that are being loaded are erased on other threads. */
+    /** The rewriter's thread while it works, or null. */
     private volatile @Nullable Thread worker;
 
     private boolean givesWay;

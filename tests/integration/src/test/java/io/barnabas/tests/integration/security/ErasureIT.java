@@ -374,6 +374,8 @@ public class ErasureIT {
         String person = "person-carol";
         cluster.create("killed", List.of(List.of(2, 1)), Map.of());
         records.write("killed", "none", 2_000, withOthers(person));
+        cluster.create("untouched", List.of(List.of(2)), Map.of());
+        records.write("untouched", "none", 10, withOthers("person-zoe"));
         records.forget("killed", entry -> entry.key().equals(person));
         cluster.set(KeyedCluster.ALL_BROKERS, RATE, "100000");
 
@@ -385,10 +387,13 @@ public class ErasureIT {
         cluster.broker(2).kill();
         String id = id(expect(2, erase));
         assertFalse(Marks.filesWith(cluster.broker(2), person).isEmpty(), "the erasure was interrupted");
-        cluster.set(KeyedCluster.ALL_BROKERS, RATE, "1e9");
+        cluster.set(KeyedCluster.ALL_BROKERS, RATE, "10000");
         cluster.start(2, BARNABAS);
 
         // Then
+        records.assertServed("untouched");
+        assertFalse(Marks.filesWith(cluster.broker(2), person).isEmpty(), "the start has not waited for the erasure");
+        cluster.set(KeyedCluster.ALL_BROKERS, RATE, "1e9");
         awaitDone(id);
         Marks.assertNowhere(cluster.brokers, person);
         admin.awaitInSync("killed", 2);
