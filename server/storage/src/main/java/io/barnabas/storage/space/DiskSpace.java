@@ -193,8 +193,8 @@ public final class DiskSpace {
         full = true;
         LOG.warn(
                 "Log directory {} is full: {} bytes are free on its volume, {} are reserved "
-                        + "(barnabas.log.dir.reserved.bytes). Producers get KAFKA_STORAGE_ERROR, which they retry, "
-                        + "until {} bytes are free. Fetches, deletions and coordinators continue",
+                        + "(barnabas.log.dir.reserved.bytes). It takes no records from producers until {} bytes are free, "
+                        + "so its leaders hand over to in-sync replicas that have room. Fetches and deletions continue",
                 directory,
                 usable,
                 reserve,
