@@ -3,6 +3,7 @@ package io.barnabas.partition;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.log.epoch.EpochEndOffset;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -47,6 +47,9 @@ public final class DamagedReplicas {
     /** The same time for a replica that is stopped, or that has the records and catches up. It covers the restart of a machine. */
     static final long RETURN_MS = 15 * 60_000;
 
+    /** The time in which a follower notices a full disk and tells its leader. Replicas on a shared volume become full together. */
+    private static final long FULL_REPORT_MS = 3_000;
+
     private final int brokerId;
     private final PartitionLogs logs;
     private final ReplicaFetchers fetchers;
@@ -187,14 +190,15 @@ public final class DamagedReplicas {
             return;
         }
         QueryResults known = recentResults(repair);
-        if (successors.stream().map(known::of).anyMatch(Response.WHOLE::equals)) {
+        if (successors.stream().map(known::of).noneMatch(Response.WHOLE::equals)) {
+            survey(partition.topicPartition(), role, repair, known);
+        } else if (nowMs.getAsLong() - known.requestedMs() >= FULL_REPORT_MS) {
             // It must follow soon, because only then does it learn of deleted records, which free its disk.
             repair.requestRole();
             throw new ApiException(
                     Errors.KAFKA_STORAGE_ERROR,
                     "Its disk is full, so another replica has to lead. See \"Full disks\" in docs/storage.md");
         }
-        survey(partition.topicPartition(), role, repair, known);
     }
 
     /** Requests the role of a leader with a full disk again if it can hand over now. Call it periodically. Never blocks. */
