@@ -110,7 +110,7 @@ class KeyStoresContractTest {
     private static Map<String, String> settings(String keyStore, String trustStore, String more) {
         Map<String, String> settings = new HashMap<>(
                 Map.of(
-                        "zookeeper.connect", "zk:2181",
+                        "zookeeper.connect", "localhost:2181",
                         "listeners", "PLAINTEXT://localhost:1,TESTED://localhost:2",
                         "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,TESTED:SSL",
                         "sasl.enabled.mechanisms", "PLAIN",
