@@ -1,12 +1,14 @@
 package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
+import io.barnabas.common.Quantities;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.metadata.ReportedProblem;
+import io.barnabas.tools.Report;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,7 +97,8 @@ final class BrokersToStop {
                     + " replicated are lost.";
         }
         return "Do not replace " + (isOne ? "its disk, because it has" : "their disks, because they have")
-                + " the only in-sync replicas of " + MetadataStep.listed(partitions)
-                + ". These are offline until such a replica returns with working links.";
+                + " the only in-sync replicas of " + Quantities.count(partitions.size(), "partition") + " ("
+                + Report.some(partitions)
+                + "). These are offline until such a replica returns with working links.";
     }
 }
