@@ -12,6 +12,7 @@ import io.barnabas.server.handler.ConfigPolicy;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -195,9 +196,8 @@ public final class ConfigAlteration {
                             Map<String, String> clear =
                                     isBroker ? secrets.decrypt(stored, ignored -> LOG.error("{}", ignored)) : stored;
                             Map<String, String> changed = wanted.change().apply(clear);
-                            Map<String, String> encrypted = !isBroker || validateOnly
-                                    ? changed
-                                    : secrets.encrypt(wanted.name(), changed, stored, clear);
+                            Map<String, String> encrypted =
+                                    !isBroker || validateOnly ? changed : toStored(wanted, changed, stored, clear);
                             var decided = authorize(context, entity, wanted, encrypted);
                             CompletableFuture<Void> accepted = decided.thenCompose(any -> policy == null
                                     ? CompletableFuture.completedFuture(null)
@@ -216,6 +216,19 @@ public final class ConfigAlteration {
                                             overrides -> write(context, entity, wanted, stored, overrides, attempts));
                         },
                         slowTasks);
+    }
+
+    /**
+     * Encrypts a broker's changed settings, and keeps the stored secrets that it cannot decrypt unless the request names them. Clients
+     * cannot see those secrets, and they are usable again when the operator has corrected {@code password.encoder.secret}.
+     */
+    private Map<String, String> toStored(
+            Wanted wanted, Map<String, String> changed, Map<String, String> stored, Map<String, String> clear) {
+        Map<String, String> result = new HashMap<>(stored);
+        result.keySet().removeAll(clear.keySet());
+        result.keySet().removeAll(wanted.requested().keySet());
+        result.putAll(secrets.encrypt(wanted.name(), changed, stored, clear));
+        return result;
     }
 
     private CompletableFuture<Map<String, String>> authorize(

@@ -20,6 +20,7 @@ import io.barnabas.server.config.BrokerConfigs;
 import io.barnabas.server.config.BrokerSecrets;
 import io.barnabas.server.config.DynamicBrokerConfig;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.OfflineBrokerConfig;
 import io.barnabas.server.handler.FakeCluster;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.RequestHandler;
@@ -196,6 +197,35 @@ class HiddenSecretsTest {
 
         assertTrue(printed.contains("ssl.keystore.password = [hidden]"), printed);
         assertFalse(printed.contains(SECRET), printed);
+    }
+
+    @Test
+    void shouldKeepSecretsThatItCannotDecryptUnlessARequestNamesThem() {
+        // Given secrets that were stored with another password.encoder.secret
+        String kept = "listener.name.x.ssl.keystore.password";
+        String deleted = "listener.name.x.ssl.key.password";
+        Map<String, String> foreign = OfflineBrokerConfig.toStored(
+                Map.of(kept, SECRET, deleted, SECRET, "password.encoder.secret", "another"), true);
+        store.alter(ConfigEntity.broker(0), present -> foreign);
+
+        // When
+        var resource = new IncrementalAlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType(BROKER)
+                .setResourceName("0");
+        resource.configs()
+                .add(new IncrementalAlterConfigsRequestData.AlterableConfig()
+                        .setName(deleted)
+                        .setConfigOperation((byte) 1));
+        responseTo(
+                ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+                new IncrementalAlterConfigsHandler(alteration, dynamic::current),
+                new IncrementalAlterConfigsRequestData().setResources(List.of(resource)));
+        set(Map.of("log.cleaner.threads", "2"));
+
+        // Then
+        assertEquals(
+                Map.of(kept, foreign.get(kept), "log.cleaner.threads", "2"),
+                store.read(ConfigEntity.broker(0)).join());
     }
 
     @Test
