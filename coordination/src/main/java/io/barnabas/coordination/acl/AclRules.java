@@ -15,7 +15,7 @@ public final class AclRules {
 
     private AclRules() {}
 
-    /** Returns INVALID_REQUEST if the ACL cannot be stored in ZooKeeper or denies an address range, or else null. */
+    /** Returns INVALID_REQUEST if the ACL cannot be stored in ZooKeeper or is a DENY that matches no client, or else null. */
     static @Nullable ApiException fault(AclBinding acl) {
         ApiException general = faultForAnyAuthorizer(acl);
         return general == null ? error(whyRefused(acl)) : general;
@@ -53,10 +53,9 @@ public final class AclRules {
         if (!acl.entry().isValid()) {
             return incomplete(acl);
         }
-        // Apache Kafka 4.4 enforces a DENY for a range, so people expect it to protect them. Apache Kafka 3.9 stores it
-        // and ignores it.
-        if (acl.entry().deniesNobody() && acl.entry().host().contains("/")) {
-            return REFUSED + ": the DENY for the address range " + acl.entry().host() + " would not be enforced. "
+        // Apache Kafka 3.9 stores such a DENY and ignores it, so its author believes in a protection that is missing.
+        if (acl.entry().deniesNobody()) {
+            return REFUSED + ": the DENY for the host " + acl.entry().host() + " would not be enforced. "
                     + AccessControlEntry.HOST_ADVICE;
         }
         String name = acl.pattern().name();

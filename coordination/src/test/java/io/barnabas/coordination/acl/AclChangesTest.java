@@ -80,9 +80,9 @@ class AclChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.0/8", "2001:db8::/32"})
-    void shouldRefuseANewDenialForAnAddressRangeButDeleteAStoredOne(String range) {
-        var denial = new AclBinding(ORDERS.pattern(), new AccessControlEntry("User:eve", range, READ, DENY));
+    @ValueSource(strings = {"127.0.0.0/8", "2001:db8::/32", "localhost", "2001:db8::7", "10.0.0.*"})
+    void shouldRefuseANewDenialThatMatchesNoClientButDeleteAStoredOne(String host) {
+        var denial = new AclBinding(ORDERS.pattern(), new AccessControlEntry("User:eve", host, READ, DENY));
 
         assertEquals(Errors.INVALID_REQUEST, errorOf(create(denial)));
         assertNull(server.peek(AclZNode.path(ORDERS.pattern())));
