@@ -14,7 +14,6 @@ import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.ControllerConfigs;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.FailureDetectionConfig;
-import io.barnabas.coordination.LinkListener;
 import io.barnabas.coordination.TopicAdmin.NewTopic;
 import io.barnabas.coordination.TopicAdminConfig;
 import io.barnabas.coordination.broker.StoreClusterCoordination;
@@ -117,7 +116,7 @@ class ZnodeAclsTest {
                         SystemEnvironment.create(Time.SYSTEM, new NoRegistrationMemory(), new Metrics()),
                         new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
                 CuratorFramework other = Acls.connect(config)) {
-            String clusterId = cluster.clusterId();
+            String clusterId = cluster.clusterId(Map.of());
             Map<String, String> before = acls("/preflight");
             assertEquals(clusterId, ClusterSnapshot.read(config).clusterId());
             assertEquals(before, acls("/preflight"));
@@ -151,13 +150,12 @@ class ZnodeAclsTest {
                 SystemEnvironment.create(Time.SYSTEM, new NoRegistrationMemory(), new Metrics()),
                 new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}))) {
             // When
-            cluster.clusterId();
+            cluster.clusterId(Map.of());
             Await.value(cluster.registerBroker(
                     new BrokerRegistration(0, List.of(endPoint), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH),
                     new BrokerStart(1, List.of(), List.of())));
             cluster.startController(ControllerConfigs.of(0, "3.9-IV0"), new NoBrokers());
-            cluster.startFailureDetection(
-                    new FailureDetectionConfig(true, 3, 1_000, "PLAINTEXT"), new LinkListener() {});
+            cluster.startFailureDetection(new FailureDetectionConfig(true, 3, 1_000, "PLAINTEXT"));
             Await.until("a topic", () -> {
                 cluster.topicAdmin()
                         .createTopics(List.of(new NewTopic("orders", 1, (short) 1, Map.of(), Map.of())), false);
