@@ -236,8 +236,12 @@ final class PartitionStateMachine {
                 .map(now::newLeader));
     }
 
+    /** Never a damaged one. A leader with a full disk counts as damaged too, and would get the lead back after each rebalance. */
     private Optional<Integer> preferredLeader(TopicPartition partition, LeaderAndIsr now) {
-        return Election.preferredReplica(context.replicas(partition), now.isr(), r -> mayTakeOver(r, partition, now));
+        return Election.preferredReplica(
+                context.replicas(partition),
+                now.isr(),
+                r -> mayTakeOver(r, partition, now) && !context.isDamaged(r, partition));
     }
 
     /** Replaces a demoted leader, if another in-sync replica can take over. The ISR stays as it is. */

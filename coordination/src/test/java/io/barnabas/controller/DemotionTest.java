@@ -137,6 +137,15 @@ class DemotionTest {
     }
 
     @Test
+    void shouldNotElectADamagedPreferredLeaderInPlaceOfOneWithAFullDisk() {
+        start(2, ALL);
+        transcript.on(new DamageReported(1, Set.of(T0)));
+        transcript.on(new DamageReported(2, Set.of(T0)));
+
+        assertEquals(2, leaderAfter(new AutoPreferredReplicaLeaderElection(0)));
+    }
+
+    @Test
     void shouldElectADamagedReplicaOnlyAfterTheDemotedOnes() {
         start(2, ALL, 3);
         transcript.on(new DamageReported(1, Set.of(T0)));
