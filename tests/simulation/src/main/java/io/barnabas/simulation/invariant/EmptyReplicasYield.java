@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * A replica whose log is gone does not begin to lead while the other replicas have records. That also holds for forgiven partitions, but
- * not after an unclean election or a write of the foreign controller.
+ * not after an unclean election or a term of the foreign controller, which ignores unclean starts.
  */
 final class EmptyReplicasYield extends Invariant {
     EmptyReplicasYield(Histories histories) {
@@ -21,7 +21,7 @@ final class EmptyReplicasYield extends Invariant {
         } else if (beginsToLead(history, before, now)
                 && history.withoutLog.contains(brokerId)
                 && !history.isDeleted
-                && !history.hadForeignWrite
+                && !histories.hasApacheControlled()
                 && !histories.mayElectUncleanly(history)) {
             List<Integer> others = histories.replicas(history).stream()
                     .filter(id -> !history.withoutLog.contains(id))

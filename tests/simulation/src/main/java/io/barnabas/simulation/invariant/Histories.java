@@ -38,6 +38,7 @@ public final class Histories {
     private final boolean electsUncleanly;
     private int forgiven;
     private boolean apacheControls;
+    private boolean hasApacheControlled;
 
     /** @param settings the settings of all brokers */
     public Histories(List<SimBroker> brokers, InMemoryMetadataServer store, Map<String, String> settings) {
@@ -56,6 +57,10 @@ public final class Histories {
         return electsUncleanly
                 && !history.partition.topic().equals(InternalTopics.TRANSACTION_STATE)
                 && !TierLedger.isMetadata(history.partition);
+    }
+
+    boolean hasApacheControlled() {
+        return hasApacheControlled;
     }
 
     InMemoryMetadataServer store() {
@@ -151,6 +156,7 @@ public final class Histories {
         }
         if (write instanceof Write.Create create && create.path().equals(ControllerZNode.PATH)) {
             apacheControls = ControllerZNode.decode(create.data()) >= brokers.size();
+            hasApacheControlled |= apacheControls;
         }
         Matcher topic = TOPIC.matcher(write.path());
         if (topic.matches()) {
@@ -207,14 +213,12 @@ public final class Histories {
      */
     public void onPowerLoss(SimBroker broker, Map<PartitionHistory, Long> before) {
         judgeDamage();
-        before.forEach((history, end) -> {
-            if (end > 0 && log(broker.id(), history) == null) {
-                history.withoutLog.add(broker.id());
-            }
-        });
         ends(broker).forEach((history, end) -> {
             if (end < before.get(history)) {
                 history.damaged.merge(broker.id(), before.get(history), Math::max);
+                if (end == 0 && !log(broker.id(), history).isReadable()) {
+                    history.withoutLog.add(broker.id());
+                }
             }
         });
         judgeDamage();
@@ -284,7 +288,6 @@ public final class Histories {
             forgive(history);
         }
         if (apacheControls) {
-            history.hadForeignWrite = true;
             history.guarantors = isr.stream().anyMatch(history.damaged::containsKey) ? isr.subList(0, 1) : isr;
         } else if (isr.size() >= Math.min(minIsr, replicas(history).size())) {
             history.guarantors = isr;

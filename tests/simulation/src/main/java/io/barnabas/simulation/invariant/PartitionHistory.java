@@ -91,8 +91,6 @@ public final class PartitionHistory {
     boolean forgiven;
     /** Whether an unclean election has given records up. */
     boolean electedUncleanly;
-    /** Whether the foreign controller has written its state. */
-    boolean hadForeignWrite;
     /** The brokers whose log had records and is gone. */
     final Set<Integer> withoutLog = new HashSet<>();
 
