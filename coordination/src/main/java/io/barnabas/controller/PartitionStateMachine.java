@@ -117,10 +117,15 @@ final class PartitionStateMachine {
             return true;
         }
         EligibleReplicas known = trust.eligible(partition);
-        return known == null
-                ? trust.yielding(partition, context.replicas(partition)).stream()
-                        .anyMatch(now.isr()::contains)
-                : known.candidates(context.replicas(partition), now.isr()).stream()
+        List<Integer> yielding = trust.yielding(partition, context.replicas(partition));
+        if (known == null) {
+            return yielding.stream().anyMatch(now.isr()::contains);
+        }
+        // Candidates that all yield need a write too, which makes the other replicas candidates. Otherwise nobody could
+        // be elected.
+        List<Integer> candidates = known.candidates(context.replicas(partition), now.isr());
+        return (!candidates.isEmpty() && yielding.containsAll(candidates))
+                || candidates.stream()
                         .anyMatch(r -> trust.hasJustStarted(r, partition) && isOverrated(r, partition, known));
     }
 

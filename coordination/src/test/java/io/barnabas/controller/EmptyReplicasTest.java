@@ -5,9 +5,11 @@ import static io.barnabas.metadata.LeaderAndIsr.DOUBTFUL_EPOCH_GAP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.LogEnd;
 import io.barnabas.metadata.UncleanStart;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +125,29 @@ class EmptyReplicasTest extends EligibleReplicasFixture {
         startClean(3);
         report(EMPTY_1, new LogEnd(2, -1, 0), new LogEnd(3, 0, 900));
         assertEquals(3, now().leader());
+    }
+
+    @Test
+    void shouldCompareTheLogsIfOnlyTheCandidateIsStillKnownToBeEmpty() {
+        // Given a new partition with the ISR [1], whose brokers all restart before they have created its log
+        setOnTopic(2, 0);
+        List.of(2, 3, 4).forEach(id -> live.put(id, Transcript.broker(id, STATE_ZXID + id)));
+        var image = Transcript.image(
+                List.copyOf(live.values()),
+                List.of(Transcript.topic("t", ALL)),
+                Map.of(T0, new LeaderAndIsr(1, List.of(1))));
+        List<UncleanStart> marks = ALL.stream()
+                .map(id -> new UncleanStart(id + "-0", id, STATE_ZXID + id, 1, Set.of(), Set.of()))
+                .toList();
+        var starts = new BrokerStarts(defaults, Set.of(), marks);
+        transcript.on(new ControllerEvent.Startup(
+                new ClusterState(7, image, Set.of(), Set.of(), starts, Map.of(), 6, true, Set.of())));
+
+        // When
+        startClean(1);
+
+        // Then
+        assertEquals(ALL, requested());
     }
 
     @Test
