@@ -126,18 +126,31 @@ final class RestoreDetector {
         }
     }
 
+    /**
+     * Counts the changes that wait for the end of the pause, or whose write has failed. The broker is stopping, so it would otherwise not
+     * notice a restore of a backup from just before them. The result never fails.
+     */
+    CompletableFuture<?> flush() {
+        return unwritten.get() == 0 ? CompletableFuture.completedFuture(null) : storeNextCount();
+    }
+
     private void write() {
         int covered = unwritten.get();
+        storeNextCount()
+                .thenRun(() ->
+                        disk.schedule(() -> afterInterval(covered), MIN_WRITE_INTERVAL_MS, TimeUnit.MILLISECONDS));
+    }
+
+    /** Synchronized, because a lower count that overtook a higher one would leave the disk ahead, which looks like a restore. */
+    private synchronized CompletableFuture<?> storeNextCount() {
         long next = count.incrementAndGet();
         Write write =
                 Write.setData(ProgressZNode.path(brokerId), ProgressZNode.encode(next), MetadataStore.ANY_VERSION);
-        store.multi(List.of(write))
+        return store.multi(List.of(write))
                 .thenRunAsync(() -> environment.memory().rememberProgress(next), disk)
-                .whenComplete((nothing, thrown) -> {
-                    if (thrown != null) {
-                        LOG.debug("Could not count a change. The next one makes up for it", Futures.cause(thrown));
-                    }
-                    disk.schedule(() -> afterInterval(covered), MIN_WRITE_INTERVAL_MS, TimeUnit.MILLISECONDS);
+                .exceptionally(thrown -> {
+                    LOG.debug("Could not count a change. The next one makes up for it", Futures.cause(thrown));
+                    return null;
                 });
     }
 

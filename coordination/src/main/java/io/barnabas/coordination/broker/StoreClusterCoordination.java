@@ -338,7 +338,9 @@ public final class StoreClusterCoordination implements ClusterCoordination {
         long epoch = registry.brokerEpoch();
         return epoch == BrokerRegistration.NO_EPOCH
                 ? CompletableFuture.completedFuture(null)
-                : CleanStops.write(store, brokerId, epoch, ahead, withLeader);
+                : CompletableFuture.allOf(
+                        CleanStops.write(store, brokerId, epoch, ahead, withLeader),
+                        registry.restoreDetector().flush());
     }
 
     private void toDetector(Consumer<FailureDetector> news) {

@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -323,6 +324,23 @@ class InMemoryClusterCoordinationTest extends ClusterFixture {
         // Then
         Await.until("counted again", () -> disk.progress == first + 1);
         assertTrue(System.nanoTime() - startNs >= 1_000_000_000L);
+    }
+
+    @Test
+    void shouldCountTheChangesOfThePauseAtACleanStop() {
+        // Given
+        Memory disk = new Memory();
+        ClusterCoordination cluster = register(0, disk);
+        cluster.recordProgress();
+        Await.until("counted", () -> disk.progress > 0);
+        long first = disk.progress;
+        cluster.recordProgress();
+
+        // When
+        Await.value(cluster.recordStop(0, Set.of(), Set.of()));
+
+        // Then
+        assertTrue(disk.progress > first);
     }
 
     @Test
