@@ -170,7 +170,7 @@ final class Cast {
         transfers.forEach(SimApplication::stop);
     }
 
-    /** Pauses the producer of the processors' input, if there are processors, until the result is run. */
+    /** Pauses the processors' input, if there is one, until the result is run. They could not work off the backlog of a long cut. */
     Runnable pauseInput() {
         return processors.isEmpty() ? () -> {} : producers.get(0).pause();
     }

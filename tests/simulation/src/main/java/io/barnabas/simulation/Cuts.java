@@ -206,9 +206,11 @@ final class Cuts {
             if (kind == Kind.FORGOTTEN_CONNECTIONS) {
                 awaitProgress(replicated);
             }
+            Runnable resume = cast.pauseInput();
             cluster.run(LASTING_MS);
             awaitProgress(unreplicated);
             rules.allowMoves(true);
+            resume.run();
         }
         repair();
     }
@@ -217,7 +219,6 @@ final class Cuts {
     private void playWithReplacement(Cast cast) {
         SimBroker victim = cluster.brokers().get(cut());
         awaitProgress(unreplicated);
-        // The processors are slower than their input, and could not work off the backlog of such a long run.
         Runnable resume = cast.pauseInput();
         cluster.run(LASTING_MS);
         queue.note("the operator restarts broker " + victim.id());

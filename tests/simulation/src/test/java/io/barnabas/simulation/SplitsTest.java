@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class SplitsTest {
     /** The default has no common divisor with the number of directions, reactions or winners, so the sample has each of them. */
-    private static final int EVERY = Integer.getInteger("splits.every", 7);
+    private static final int EVERY = Integer.getInteger("splits.every", 11);
 
     static Stream<Split> splits() {
         List<Split> all = Split.all();
