@@ -97,6 +97,8 @@ class BrokerStartTest {
             Path marker = logs.resolve(".kafka_cleanshutdown");
             String cleanStop = Files.readString(marker);
             Path pipe = Files.createDirectory(logs.resolve("slow-0")).resolve("partition.metadata");
+            // A log without a segment has lost its records, so the stop would not count as clean.
+            Files.createFile(pipe.resolveSibling("00000000000000000000.log"));
             assertEquals(
                     0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
             ZooKeeper client = new ZooKeeper(server.connectString(), 20_000, event -> {});

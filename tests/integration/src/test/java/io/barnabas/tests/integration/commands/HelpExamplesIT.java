@@ -118,6 +118,9 @@ class HelpExamplesIT {
         REPLACEMENTS.put("kafka-consumer-groups.sh", "kafka-consumer-groups.sh --timeout 60000");
         REPLACEMENTS.put("kafka-consumer-perf-test.sh", "kafka-consumer-perf-test.sh --timeout 60000");
         REPLACEMENTS.put("kafka-doctor.sh", "kafka-doctor.sh --timeout-ms 60000");
+        // The example of check-transactions is for the step of a rollback that follows this one.
+        RunningProcess disable = cluster.tool("kafka-features.sh", "disable", "--feature", "transaction.version");
+        assertEquals(0, disable.awaitExit(LocalCluster.START_LIMIT), disable::transcript);
         createData();
         RunningProcess users = cluster.toolWithInput(
                 "{\"name\":\"bob\"}\n",
