@@ -1,5 +1,6 @@
 // @platformatic/kafka: the newest of the npm clients, on streams.
 
+import { inspect } from 'node:util'
 import zlib from 'node:zlib'
 import { Admin, Consumer, FetchIsolationLevels, ListOffsetTimestamps, MessagesStreamModes, Producer } from '@platformatic/kafka'
 import { run, Skip, tls, wait } from './contract.mjs'
@@ -44,7 +45,11 @@ class Member {
   }
 
   async leave () {
-    await this.stream.close() // commits what was read
+    // Closing commits what was read. The library does not hold that commit back while it rejoins after another member has left, so
+    // it can carry the former generation, which every broker refuses. The check `groups` verifies the commit of a stable group.
+    await this.stream.close().catch(error => {
+      if (!inspect(error, { depth: 6 }).includes('ILLEGAL_GENERATION')) throw error
+    })
     await this.consumer.close()
     this.owned.clear()
   }
