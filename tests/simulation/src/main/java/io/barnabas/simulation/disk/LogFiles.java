@@ -129,7 +129,12 @@ public final class LogFiles {
 
     /** Whether its folder exists, on a volume that works. */
     public boolean isReadable() {
-        return !volume.isFailing() && volume.find(path) != null;
+        return !volume.isFailing() && exists();
+    }
+
+    /** Whether the directory is on its volume, even if that has failed. */
+    public boolean exists() {
+        return volume.find(path) != null;
     }
 
     /** The id that the log had when it was last open. */

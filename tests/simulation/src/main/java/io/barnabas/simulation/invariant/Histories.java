@@ -216,7 +216,7 @@ public final class Histories {
         ends(broker).forEach((history, end) -> {
             if (end < before.get(history)) {
                 history.damaged.merge(broker.id(), before.get(history), Math::max);
-                if (end == 0 && !log(broker.id(), history).isReadable()) {
+                if (end == 0 && !log(broker.id(), history).exists()) {
                     history.withoutLog.add(broker.id());
                 }
             }
