@@ -285,7 +285,7 @@ final class MoveRunner implements ClusterSurvey.Own {
             } else if (phase == Phase.COPYING
                     && (isUnwanted(run.move)
                             || lacksRoom(run.move, budget.tooFullToFinish(run.move))
-                            || run.withoutDrained(state, stored.orders().drained())
+                            || run.withoutDrained(state, stored.orders().drained(), MoveRunner.this::racks)
                                     .isPresent())) {
                 cancels.add(run);
                 cancelled.add(name);
@@ -401,7 +401,7 @@ final class MoveRunner implements ClusterSurvey.Own {
                 }
                 for (RunningMove run : cancels) {
                     PartitionImage state = latest.get(run.move.partition());
-                    run.withoutDrained(state, stored.orders().drained())
+                    run.withoutDrained(state, stored.orders().drained(), MoveRunner.this::racks)
                             .or(() -> mayCancel(run, state) ? Optional.of(List.of()) : Optional.empty())
                             .ifPresent(target -> targets.put(run.move.partition(), target));
                 }

@@ -3,6 +3,7 @@ package io.barnabas.feature.balancer;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.balancer.Move;
+import io.barnabas.feature.balancer.rules.Racks;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.ReplicaAssignment;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -113,9 +115,15 @@ final class RunningMove {
 
     /**
      * Returns another target for a move that waits only for drained brokers, which may never return. Members of the ISR that were to leave
-     * take their places, so the reassignment ends at once. Empty if there is no need, or if the ISR is too small.
+     * take their places, so the reassignment ends at once. Empty if there is no need, if the ISR is too small, or if the partition would
+     * lose a rack that it has while the drained broker runs.
+     *
+     * @param racks returns the racks of those replicas whose brokers are live
      */
-    Optional<List<Integer>> withoutDrained(@Nullable PartitionImage stored, Set<Integer> drained) {
+    Optional<List<Integer>> withoutDrained(
+            @Nullable PartitionImage stored,
+            Set<Integer> drained,
+            Function<List<Integer>, List<Optional<String>>> racks) {
         if (stored == null || !isOurs(stored.assignment()) || stored.isr().containsAll(move.to())) {
             return Optional.empty();
         }
@@ -126,7 +134,9 @@ final class RunningMove {
                         drained.contains(id) && !stored.isr().contains(id) && !target.contains(leaving) ? leaving : id);
             }
         }
-        return Optional.of(target).filter(stored.isr()::containsAll);
+        return Optional.of(target)
+                .filter(stored.isr()::containsAll)
+                .filter(kept -> Racks.isAsSafe(racks.apply(move.from()), racks.apply(kept)));
     }
 
     /** Whether the new preferred leader still has to be elected. A reassignment keeps a leader that stays a replica. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class RunningMoveTest {
@@ -71,14 +72,26 @@ class RunningMoveTest {
     }
 
     @Test
-    void shouldKeepTheLeavingReplicaInsteadOfADrainedOneThatItWaitsFor() {
-        assertEquals(Optional.of(List.of(3, 1)), run.withoutDrained(during(1, 3), Set.of(2)));
+    void shouldWaitForARunningDrainedBrokerRatherThanLoseItsRack() {
+        Function<List<Integer>, List<Optional<String>>> racks =
+                ids -> ids.stream().map(id -> Optional.of(id == 2 ? "b" : "a")).toList();
 
-        assertEquals(Optional.empty(), run.withoutDrained(during(1, 3), Set.of()), "broker 2 may return");
-        assertEquals(Optional.empty(), run.withoutDrained(during(1, 2), Set.of(2)), "it still copies");
-        assertEquals(Optional.empty(), run.withoutDrained(during(1), Set.of(2)), "it still copies");
-        assertEquals(Optional.empty(), run.withoutDrained(during(3), Set.of(1, 2)), "too few are in sync");
-        assertEquals(Optional.empty(), run.withoutDrained(during(1), Set.of(2, 3)), "too few are in sync");
+        assertEquals(Optional.empty(), run.withoutDrained(during(1, 3), Set.of(2), racks));
+    }
+
+    @Test
+    void shouldKeepTheLeavingReplicaInsteadOfADrainedOneThatItWaitsFor() {
+        assertEquals(Optional.of(List.of(3, 1)), run.withoutDrained(during(1, 3), Set.of(2), ids -> List.of()));
+
+        assertEquals(
+                Optional.empty(), run.withoutDrained(during(1, 3), Set.of(), ids -> List.of()), "broker 2 may return");
+        assertEquals(
+                Optional.empty(), run.withoutDrained(during(1, 2), Set.of(2), ids -> List.of()), "it still copies");
+        assertEquals(Optional.empty(), run.withoutDrained(during(1), Set.of(2), ids -> List.of()), "it still copies");
+        assertEquals(
+                Optional.empty(), run.withoutDrained(during(3), Set.of(1, 2), ids -> List.of()), "too few are in sync");
+        assertEquals(
+                Optional.empty(), run.withoutDrained(during(1), Set.of(2, 3), ids -> List.of()), "too few are in sync");
     }
 
     @Test
