@@ -15,7 +15,11 @@ final class CommittedNeverChanges extends Invariant {
         WatchedLog log = replica.log();
         long start =
                 log.files().isTiered() ? log.localStartOffset() : log.files().isPruned() ? log.logStartOffset() : 0;
+        // A disk that fails while a pruned log is emptied leaves its newer segments, before the log start has moved.
+        boolean isHalfEmptied =
+                endBefore == 0 && log.files().isPruned() && log.real().logDir().isOffline();
         if (batch.baseOffset() > Math.max(endBefore, start)
+                && !isHalfEmptied
                 && !CompactedKeepsTheNewest.isCompacted(replica.history().partition)
                 && !replica.history().mayBeErased(Math.max(endBefore, start), batch.baseOffset())) {
             violated("the " + replica + " has no records between offset " + endBefore + " and " + batch);
