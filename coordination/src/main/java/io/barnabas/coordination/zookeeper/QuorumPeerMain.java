@@ -48,7 +48,7 @@ public final class QuorumPeerMain {
             QuorumPeerConfig config = parse(file);
             loopbackWarning(config, file).ifPresent(LoggerFactory.getLogger(QuorumPeerMain.class)::warn);
             // ZooKeeper has turned the setting into a system property.
-            if (Boolean.getBoolean("zookeeper." + Loopback.SETTING) && isLoopback(config.getClientPortAddress())) {
+            if (Boolean.getBoolean("zookeeper." + Loopback.SETTING) && listensOnLocalhost(config)) {
                 LoopbackRelay.open(config.getClientPortAddress());
             }
             run(config);
@@ -129,6 +129,12 @@ public final class QuorumPeerMain {
                                 + config.getClientPortAddress().getHostString() + " in " + file
                                 + " to an address that they reach.")
                 : Optional.empty();
+    }
+
+    /** Only the name stands for two addresses. Servers on 127.0.0.11 and 127.0.0.12 may share a port, and must not both take ::1. */
+    static boolean listensOnLocalhost(QuorumPeerConfig config) {
+        InetSocketAddress address = config.getClientPortAddress();
+        return address != null && isLoopback(address) && address.getHostString().equals("localhost");
     }
 
     private static boolean isLoopback(@Nullable InetSocketAddress address) {

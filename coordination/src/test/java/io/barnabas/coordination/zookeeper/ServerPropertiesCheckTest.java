@@ -133,6 +133,14 @@ class ServerPropertiesCheckTest {
         assertEquals(warns, warning.contains("Change the line clientPortAddress=" + address + " in " + file), warning);
     }
 
+    @ParameterizedTest
+    @CsvSource({"localhost, true", "127.0.0.1, false", "127.0.0.13, false"})
+    void shouldOpenBothLoopbackAddressesOnlyForTheName(String address, boolean opensBoth) throws Exception {
+        Path file = file("dataDir=DIR\nclientPort=2181\nclientPortAddress=" + address);
+
+        assertEquals(opensBoth, QuorumPeerMain.listensOnLocalhost(QuorumPeerMain.parse(file)));
+    }
+
     @Test
     void shouldTakeASingleServerForAStandaloneOne() throws IOException {
         Path file = file("dataDir=DIR\nclientPort=0\nserver.1=127.0.0.1:2888:3888\n");
