@@ -9,9 +9,12 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.files.SimFileSystem;
 import io.barnabas.common.files.SimVolume;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimExecutor;
 import io.barnabas.simulation.world.SimTime;
+import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.DiskFullException;
 import io.barnabas.storage.log.LogConfig;
 import io.barnabas.storage.log.UnifiedLog;
@@ -39,7 +42,7 @@ class FullVolumeTest {
     private LogManager started() throws IOException {
         LogManager manager = new LogManager(
                 LogManagers.settings(List.of(directory)),
-                LogConfig.of(Map.of("segment.index.bytes", "120")),
+                LogConfig.of(Map.of("segment.index.bytes", "120", "segment.bytes", "1000")),
                 new SimExecutor(queue, null, "log-scheduler"),
                 time);
         LogManagers.start(manager, topic -> Map.of());
@@ -62,6 +65,30 @@ class FullVolumeTest {
 
         // Then
         assertEquals(1, reports.get());
+    }
+
+    @Test
+    void shouldStillNoticeSegmentsThatAreRemovedToMakeRoom() throws IOException {
+        // Given
+        try (LogManager before = started()) {
+            UnifiedLog log = before.getOrCreateLog(TP, Optional.empty(), true);
+            for (int i = 0; i < 3; i++) {
+                RecordBatchBuilder records = new RecordBatchBuilder(Compression.NONE);
+                records.append(time.milliseconds(), null, new byte[600]);
+                log.appendAsLeader(records.build(), 0, AppendContext.CLIENT);
+                if (i == 1) {
+                    log.flush();
+                }
+            }
+            volume.fill(0);
+        }
+
+        // When
+        Files.delete(directory.resolve("orders-0/00000000000000000000.log"));
+        volume.makeRoom();
+
+        // Then
+        assertTrue(started().getLog(TP).orElseThrow().repair().hasGaps());
     }
 
     @Test

@@ -6,13 +6,17 @@ import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.log.segment.LogSegment;
 import io.barnabas.storage.log.segment.LogSegments;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,16 +69,39 @@ final class SegmentList {
         }
         try {
             if (!content.isEmpty()) {
-                new AtomicFile(file).write(content, false);
-                written = content;
+                writeOrShorten(file, content);
                 return;
             }
         } catch (IOException e) {
-            // Retention must go on when the disk is full, and an outdated list is worse than none.
+            // Retention must go on, and an outdated list is worse than none.
             LOG.debug("Could not write {}, which is deleted instead", file, e);
         }
         PlatformFiles.deleteIfExists(file);
         written = "";
+    }
+
+    /**
+     * A full disk has no room for a new file, and is the usual reason to remove segments by hand. So the old list then stays, without the
+     * names that are no longer valid. That needs no space, and the checksum covers a write that is cut short.
+     */
+    private void writeOrShorten(Path file, String content) throws IOException {
+        try {
+            new AtomicFile(file).write(content, false);
+            written = content;
+        } catch (IOException e) {
+            LOG.debug("Could not replace {}, which is shortened instead", file, e);
+            Set<String> valid = Set.copyOf(content.lines().toList());
+            String kept = withChecksum(written.lines()
+                    .filter(name -> name.endsWith(LogFileNames.LOG) && valid.contains(name))
+                    .map(name -> name + "\n")
+                    .collect(Collectors.joining()));
+            if (!kept.equals(written)) {
+                try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                    channel.truncate(channel.write(StandardCharsets.US_ASCII.encode(kept)));
+                }
+                written = kept;
+            }
+        }
     }
 
     private static String withChecksum(String lines) {
