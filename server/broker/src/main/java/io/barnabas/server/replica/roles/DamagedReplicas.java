@@ -78,6 +78,8 @@ public final class DamagedReplicas {
         WHOLE,
         /** It is damaged too, or outside the ISR, but a higher log start offset would delete records that it has. */
         STARTS_EARLIER,
+        /** It has the offsets of this log's gap, but another gap of its own. The operator gets time to combine the segments. */
+        OTHER_GAP,
         DAMAGED
     }
 
@@ -242,7 +244,7 @@ public final class DamagedReplicas {
             }
             // Only the starts of logs have an order. Two replicas with different later gaps would pass the lead back
             // and forth.
-            Response better = isStart ? Response.STARTS_EARLIER : whole ? Response.WHOLE : Response.DAMAGED;
+            Response better = isStart ? Response.STARTS_EARLIER : whole ? Response.WHOLE : Response.OTHER_GAP;
             return replicas.hasOffset(broker, tp, missingOffset).thenApply(has -> has ? better : Response.DAMAGED);
         });
     }

@@ -204,9 +204,14 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, false, false", "true, true, true", "false, false, true"})
+    @CsvSource({
+        "true, true, false, false",
+        "true, true, true, true",
+        "true, false, true, true",
+        "false, true, false, true"
+    })
     void shouldSkipASegmentThatHasVanishedDuringAStopUnlessAnotherReplicaMayBringIt(
-            boolean runs, boolean hasRecords, boolean waits) throws IOException {
+            boolean runs, boolean isWhole, boolean hasRecords, boolean waits) throws IOException {
         // Given
         UnifiedLog log = manager.getLog(TP).orElseThrow();
         log.truncateFullyAndStartAt(0);
@@ -216,6 +221,7 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
         Files.delete(log.logSegments().get(1).logFile());
         start();
         otherRuns = runs;
+        otherIsWhole = isWhole;
         otherHasStart = hasRecords;
         log = manager.getLog(TP).orElseThrow();
 
