@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Says which brokers an operator should stop if broken links cannot be repaired, so that the remaining brokers all reach each other. */
 final class BrokersToStop {
@@ -34,27 +36,43 @@ final class BrokersToStop {
         reported.byBroker().forEach((id, problem) -> problem.peers().stream()
                 .filter(peer -> !silent.contains(peer) && !peer.equals(id))
                 .forEach(peer -> links.add(Set.of(id, peer))));
-        SortedSet<Integer> chosen = choose(links, examination.metadata().controllerId());
-        if (chosen.isEmpty()) {
+        if (links.isEmpty()) {
             return List.of();
         }
+        int controller = examination.metadata().controllerId();
+        Optional<MetadataResponseData> known = controllersView(examination);
+        Map<Integer, Long> inSync = known.orElseGet(examination::metadata).topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .flatMap(partition -> partition.isrNodes().stream())
+                .collect(Collectors.groupingBy(id -> id, Collectors.counting()));
+        SortedSet<Integer> chosen = choose(links, controller, inSync);
         boolean isOne = chosen.size() == 1;
-        String price = controllersView(examination)
-                .map(view -> price(onlyOn(chosen, view), isOne))
+        // A broker that reaches the controller can still shrink its ISRs to itself before the operator stops it.
+        boolean mayShrink = chosen.stream().anyMatch(id -> !cannotConnect(reported, id, controller));
+        String price = known.map(view -> price(onlyOn(chosen, view), isOne, mayShrink))
                 .orElse("The controller has not said which replicas are in sync, so replace no disk.");
         return List.of("If you cannot repair the links, stop " + ReportedProblem.brokers(chosen) + " and leave "
                 + (isOne ? "it" : "them") + " down. " + price);
     }
 
+    private static boolean cannotConnect(ReportedProblem reported, int from, int to) {
+        return reported.byBroker().containsKey(from)
+                && reported.byBroker().get(from).peers().contains(to);
+    }
+
     /**
      * Takes the broker with the most broken links until no link is left, which is the smaller side of a split. Among equals it prefers
      * one that is cut off from the controller. Such a broker cannot shrink an ISR, so it has acknowledged nothing with acks=all alone.
+     * The reports are incomplete for some seconds after a restart, so it next prefers the one with fewer in-sync replicas.
+     *
+     * @param inSync the number of in-sync replicas on each broker
      */
-    static SortedSet<Integer> choose(Set<Set<Integer>> links, int controller) {
+    static SortedSet<Integer> choose(Set<Set<Integer>> links, int controller, Map<Integer, Long> inSync) {
         Set<Set<Integer>> left = new HashSet<>(links);
         Comparator<Integer> suspicion = Comparator.<Integer>comparingLong(
                         id -> left.stream().filter(link -> link.contains(id)).count())
                 .thenComparing(id -> id != controller && links.contains(Set.of(id, controller)))
+                .thenComparingLong(id -> -inSync.getOrDefault(id, 0L))
                 .thenComparing(id -> id);
         SortedSet<Integer> chosen = new TreeSet<>();
         while (!left.isEmpty()) {
@@ -91,12 +109,18 @@ final class BrokersToStop {
         return partitions;
     }
 
-    private static String price(List<String> partitions, boolean isOne) {
+    private static String price(List<String> partitions, boolean isOne, boolean mayShrink) {
+        String disks = isOne ? "its disk, because it" : "their disks, because they";
+        if (partitions.isEmpty() && mayShrink) {
+            return "Do not replace " + disks
+                    + " can become the only in-sync replica of a partition before the stop. Run this"
+                    + " command again after the stop.";
+        }
         if (partitions.isEmpty()) {
             return "Every partition has an in-sync replica on another broker. Only records with acks=0 or 1 that could not be"
                     + " replicated are lost.";
         }
-        return "Do not replace " + (isOne ? "its disk, because it has" : "their disks, because they have")
+        return "Do not replace " + disks + (isOne ? " has" : " have")
                 + " the only in-sync replicas of " + Quantities.count(partitions.size(), "partition") + " ("
                 + Report.some(partitions)
                 + "). These are offline until such a replica returns with working links.";

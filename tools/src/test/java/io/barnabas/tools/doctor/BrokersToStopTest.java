@@ -3,6 +3,7 @@ package io.barnabas.tools.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class BrokersToStopTest {
                     1-3 1-4 2-3 2-4         | 4 | [1, 2]
                     1-3 1-4 2-3 2-4         | 1 | [3, 4]
                     1-3 1-4 1-5 2-3 2-4 2-5 | 5 | [1, 2]
+                    1-3 1-4 1-5 2-3         | 5 | [1, 2]
                     1-2 1-3 2-3             | 3 | [1, 2]
                     """)
     void shouldChooseTheSmallerSideOrElseTheSideWithoutTheController(String links, int controller, String expected) {
@@ -28,6 +30,8 @@ class BrokersToStopTest {
                 .map(link -> Set.of(Integer.valueOf(link.substring(0, 1)), Integer.valueOf(link.substring(2))))
                 .collect(Collectors.toSet());
 
-        assertEquals(expected, BrokersToStop.choose(broken, controller).toString());
+        assertEquals(
+                expected,
+                BrokersToStop.choose(broken, controller, Map.of(3, 1L)).toString());
     }
 }

@@ -142,6 +142,11 @@ class OutagesTest {
         try (ScriptedBroker other = new ScriptedBroker(Map.of(ApiKeys.METADATA, cluster))) {
             addBrokerBehindBrokenLink(other.port());
             other.serve(ApiKeys.DESCRIBE_PROBLEMS, request -> new DescribeProblemsResponseData());
+            assertDoctor(1, "stop broker 2 and leave it down. Do not replace its disk, because it can become the only");
+
+            other.serve(ApiKeys.DESCRIBE_PROBLEMS, request -> new DescribeProblemsResponseData()
+                    .setProblems(List.of(
+                            ProblemKind.BROKEN_LINKS.newProblem().setCount(1).setPeers(List.of(1)))));
             assertDoctor(
                     1, "stop broker 2 and leave it down. Every partition has an in-sync replica on another broker");
 
