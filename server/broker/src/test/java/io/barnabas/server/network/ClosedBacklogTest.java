@@ -48,6 +48,13 @@ class ClosedBacklogTest {
             Await.until("the second request", () -> begun.size() == 2);
             sendAndClose(broker, protocol);
             Await.until("the third request", () -> broker.waitingRequests() == 1);
+            // The third request began to wait in the middle of a large read. A response of each network thread shows
+            // that it has ended.
+            try (TestClient first = TestSecurity.connect(protocol, broker.connect());
+                    TestClient second = TestSecurity.connect(protocol, broker.connect())) {
+                assertNotNull(first.requestMetadata(1));
+                assertNotNull(second.requestMetadata(1));
+            }
             double before = sum("incoming-byte-total");
 
             // When
