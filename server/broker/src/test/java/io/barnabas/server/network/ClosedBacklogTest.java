@@ -1,6 +1,5 @@
 package io.barnabas.server.network;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -79,7 +78,7 @@ class ClosedBacklogTest {
                 next.noResponse();
             }
             Await.until("the end of all connections", () -> broker.connectionCount() == 0);
-            assertEquals(0, broker.queuedRequestBytes());
+            Await.until("the release of all memory", () -> broker.queuedRequestBytes() == 0);
         }
     }
 
