@@ -433,11 +433,18 @@ case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX)
   [[ $base_dir$libs$LOG_DIR$PWD$* != *[![:ascii:]]* ]] || export LC_ALL=C.UTF-8 2> /dev/null
 esac
 
+# Java cannot tell which of its streams are terminals. A daemon has none.
+terminals=
+if [[ $role = tool || $role = sql || $role = registry ]]; then
+  terminals=-Dbarnabas.terminals=
+  for descriptor in 0 1 2; do $daemon || [ ! -t $descriptor ] || terminals+=$descriptor; done
+fi
+
 arguments=$#
 # Unquoted on purpose: each of these holds several options.
 # shellcheck disable=SC2086
 set -- $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS $access_opts "${cds_opts[@]}" "${gc_opts[@]}" ${KAFKA_GC_LOG_OPTS-} $jmx_opts \
-  $netty_opts $locale_opts "-Dbarnabas.home=$base_dir" "-Dkafka.logs.dir=$LOG_DIR" "${log4j_opts[@]}" ${KAFKA_LOG4J_OPTS-} ${KAFKA_OPTS-} \
+  $netty_opts $locale_opts $terminals "-Dbarnabas.home=$base_dir" "-Dkafka.logs.dir=$LOG_DIR" "${log4j_opts[@]}" ${KAFKA_LOG4J_OPTS-} ${KAFKA_OPTS-} \
   -cp "$class_path" "${jvm_args[@]}" "$class" "$@"
 
 if [ -n "${BARNABAS_PRINT_COMMAND-}" ]; then
