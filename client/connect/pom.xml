@@ -20,7 +20,7 @@
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-schemas</artifactId>
     </dependency>
-    <!-- The HTTP client and its TLS settings. They need none of the module's libraries. -->
+    <!-- The HTTP client and its TLS settings. Of the module's libraries, they need only commons-io, to read PEM files. -->
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-protocol</artifactId>
@@ -30,6 +30,10 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
     </dependency>
     <!-- The runtime that loads the plugins has it, and the JAX-RS API that comes with it. -->
     <dependency>

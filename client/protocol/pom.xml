@@ -51,6 +51,11 @@
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
     </dependency>
+    <!-- For the byte order marks of text files. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- For znodes, OAuth tokens and the output of commands. Not jackson-databind, which takes too long to load. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -31,7 +31,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The HTTP client and its TLS settings. They need none of the module's libraries. -->
+    <!-- The HTTP client and its TLS settings. Of the module's libraries, they need only commons-io, which comes with Flink. -->
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-protocol</artifactId>
