@@ -2,6 +2,7 @@ package io.barnabas.tools.balance;
 
 import static io.barnabas.common.Quantities.count;
 
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
@@ -58,7 +59,8 @@ public final class BalanceCommand extends AdminTool {
     }
 
     public static void main(String[] args) {
-        ProgressDisplay display = new ProgressDisplay(System.out, System.console() != null, ProgressDisplay.POLL_MS);
+        ProgressDisplay display =
+                new ProgressDisplay(System.out, StandardStream.OUT.isTerminal(), ProgressDisplay.POLL_MS);
         exit(new BalanceCommand(System.out, System.err, display), args);
     }
 

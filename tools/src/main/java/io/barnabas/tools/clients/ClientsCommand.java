@@ -1,5 +1,6 @@
 package io.barnabas.tools.clients;
 
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
@@ -58,7 +59,7 @@ public final class ClientsCommand extends AdminTool {
     }
 
     public static void main(String[] args) {
-        exit(new ClientsCommand(System.out, System.err, System.console() != null), args);
+        exit(new ClientsCommand(System.out, System.err, StandardStream.OUT.isTerminal()), args);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.barnabas.tools.encryption;
 
 import static io.barnabas.common.Quantities.count;
 
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.AlterConfigOp;
@@ -73,7 +74,7 @@ public final class EncryptionCommand extends AdminTool {
     }
 
     public static void main(String[] args) {
-        Progress progress = new Progress(System.out, System.console() != null, Progress.POLL_MS);
+        Progress progress = new Progress(System.out, StandardStream.OUT.isTerminal(), Progress.POLL_MS);
         exit(new EncryptionCommand(System.out, System.err, progress), args);
     }
 

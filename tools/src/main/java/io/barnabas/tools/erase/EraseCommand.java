@@ -2,6 +2,7 @@ package io.barnabas.tools.erase;
 
 import static io.barnabas.common.Quantities.count;
 
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
@@ -67,7 +68,7 @@ public final class EraseCommand extends AdminTool {
     }
 
     public static void main(String[] args) {
-        Progress progress = new Progress(System.out, System.console() != null, Progress.POLL_MS);
+        Progress progress = new Progress(System.out, StandardStream.OUT.isTerminal(), Progress.POLL_MS);
         exit(new EraseCommand(System.in, System.out, System.err, progress), args);
     }
 

@@ -4,6 +4,7 @@ import static io.barnabas.tools.tier.ClientCluster.await;
 import static io.barnabas.tools.tier.ClientCluster.tieredAmong;
 import static io.barnabas.tools.tier.ClientCluster.unless;
 
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ClusterDescription;
@@ -129,7 +130,7 @@ public final class TierCommand extends AdminTool {
         var metadata = NewTopics.creation(MetadataRecords.TOPIC, broker);
         NewTopic expected = new NewTopic(metadata.name(), metadata.numPartitions(), metadata.replicationFactor())
                 .configs(metadata.configs());
-        TierReport report = new TierReport(out, options.verbose, System.console() != null);
+        TierReport report = new TierReport(out, options.verbose, StandardStream.OUT.isTerminal());
         // The cluster's own id selects the objects, so those of another cluster are never seen.
         try (BuiltInStore store = BuiltInStore.open(location, described.clusterId());
                 StoreWorkers workers = new StoreWorkers(store);

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.config.ConfigException;
@@ -48,7 +49,7 @@ public final class TopicBackupCommand extends AdminTool {
     }
 
     public static void main(String[] args) {
-        exit(new TopicBackupCommand(System.out, System.err, System.console() != null), args);
+        exit(new TopicBackupCommand(System.out, System.err, StandardStream.ERR.isTerminal()), args);
     }
 
     @Override
