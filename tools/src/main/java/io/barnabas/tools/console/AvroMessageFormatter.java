@@ -8,7 +8,6 @@ import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.RecordText;
 import io.barnabas.schema.serde.SchemaPrefix;
 import io.barnabas.tools.ToolException;
-import java.io.ByteArrayOutputStream;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -34,16 +33,10 @@ final class AvroMessageFormatter {
         boolean printsIds =
                 settings.getOrDefault("print.schema.ids", "false").trim().equalsIgnoreCase("true");
         String separator = settings.getOrDefault("schema.id.separator", "\t");
-        MessageFormatter formatter = new DefaultMessageFormatter(settings, (record, isKey) -> {
+        return new DefaultMessageFormatter(settings, (record, isKey) -> {
             RecordText.Decoded decoded = decode(text, withPrefix(record, isKey));
             return printsIds ? decoded.json() + separator + decoded.schemaId() : decoded.json();
         });
-        // A record that fails must not leave the beginning of a line.
-        return (record, output) -> {
-            ByteArrayOutputStream line = new ByteArrayOutputStream();
-            formatter.write(record, line);
-            line.writeTo(output);
-        };
     }
 
     private static byte[] withPrefix(ConsumerRecord<byte[], byte[]> record, boolean isKey) {

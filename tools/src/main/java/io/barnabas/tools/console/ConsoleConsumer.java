@@ -101,9 +101,9 @@ public final class ConsoleConsumer extends ConsoleReader {
 
     /** Seeks back to the records that were fetched but not printed, so that the group does not commit them. Then closes the consumer. */
     @Override
-    void disconnect(List<ConsumerRecord<byte[], byte[]>> notShown) {
+    boolean disconnect(List<ConsumerRecord<byte[], byte[]>> notWritten) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        notShown.forEach(
+        notWritten.forEach(
                 record -> offsets.putIfAbsent(new TopicPartition(record.topic(), record.partition()), record.offset()));
         Set<TopicPartition> assigned = offsets.isEmpty() ? Set.of() : consumer.assignment();
         offsets.forEach((partition, offset) -> {
@@ -112,5 +112,10 @@ public final class ConsoleConsumer extends ConsoleReader {
             }
         });
         consumer.close();
+        if (hasWritten() && consumer.hasLastCommitFailed()) {
+            err.println("The group's offsets could not be committed, so its next reader may print records again.");
+            return false;
+        }
+        return true;
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.tools.console;
 
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientLogger;
@@ -8,6 +9,7 @@ import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.serialization.Serializers;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.tools.Hints;
+import io.barnabas.tools.SendFailures;
 import io.barnabas.tools.ShownFailure;
 import io.barnabas.tools.Tool;
 import java.io.BufferedReader;
@@ -18,6 +20,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -46,6 +49,8 @@ public final class ConsoleProducer extends Tool {
 
     private final InputStream in;
     private final boolean terminal;
+    private final SendFailures failures;
+    private final AtomicLong sent = new AtomicLong();
     private volatile BootstrapException unreachable;
     private String lastHint;
 
@@ -54,10 +59,18 @@ public final class ConsoleProducer extends Tool {
         super(Syntax.JOPT, out, err);
         this.in = in;
         this.terminal = terminal;
+        // A person who types records must learn of each one that fails.
+        this.failures = new SendFailures(terminal || !StandardStream.ERR.isTerminal());
     }
 
     public static void main(String[] args) {
-        exit(new ConsoleProducer(System.in, System.console() != null, System.out, System.err), args);
+        exit(
+                new ConsoleProducer(
+                        System.in,
+                        StandardStream.IN.isTerminal() && StandardStream.OUT.isTerminal(),
+                        System.out,
+                        System.err),
+                args);
     }
 
     @Override
@@ -74,7 +87,12 @@ public final class ConsoleProducer extends Tool {
         Producer<byte[], byte[]> producer =
                 new Producer<>(producerSettings, Serializers.byteArray(), Serializers.byteArray());
         // Sends the typed records even after ctrl-C, if a broker is reachable.
-        Thread onExit = new Thread(() -> producer.close(CLOSE_ON_EXIT_MS), "producer-shutdown-hook");
+        Thread onExit = new Thread(
+                () -> {
+                    producer.close(CLOSE_ON_EXIT_MS);
+                    failures.report(sent.get(), err);
+                },
+                "producer-shutdown-hook");
         Runtime.getRuntime().addShutdownHook(onExit);
         if (terminal) {
             producer.unreachable().thenAccept(this::exitWhileReading);
@@ -85,7 +103,7 @@ public final class ConsoleProducer extends Tool {
         } finally {
             producer.close();
         }
-        return unreachable == null ? SUCCESS : failed(unreachable);
+        return unreachable == null ? failures.report(sent.get(), err) : failed(unreachable);
     }
 
     @Override
@@ -95,6 +113,7 @@ public final class ConsoleProducer extends Tool {
             err.println(kafkaText(cause));
         }
         hint(cause);
+        failures.report(sent.get(), err);
         return FAILURE;
     }
 
@@ -118,8 +137,14 @@ public final class ConsoleProducer extends Tool {
             if (record == null) {
                 return;
             }
+            sent.incrementAndGet();
             if (options.sync) {
-                producer.send(record).get();
+                try {
+                    producer.send(record).get();
+                } catch (ExecutionException e) {
+                    failures.add(e.getCause());
+                    throw e;
+                }
             } else {
                 producer.send(record, (metadata, failure) -> onFailure(record, failure));
             }
@@ -127,9 +152,13 @@ public final class ConsoleProducer extends Tool {
     }
 
     private void onFailure(ProducerRecord<byte[], byte[]> record, Exception failure) {
+        if (failure == null) {
+            return;
+        }
+        boolean shown = failures.add(failure);
         if (failure instanceof BootstrapException noBroker) {
             unreachable = noBroker;
-        } else if (failure != null) {
+        } else if (shown) {
             String text = "Error when sending message to topic " + record.topic() + " with key: " + size(record.key())
                     + ", value: " + size(record.value()) + " with error:";
             new ClientLogger("").error(LOGGER, text, ShownFailure.of(failure));

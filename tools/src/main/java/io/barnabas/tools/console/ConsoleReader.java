@@ -9,17 +9,15 @@ import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.consumer.ConsumerRecords;
 import io.barnabas.clients.consumer.WakeupException;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.tools.RecordOutput;
 import io.barnabas.tools.ShownFailure;
 import io.barnabas.tools.Tool;
 import io.barnabas.tools.ToolException;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +29,7 @@ import java.util.stream.Stream;
 /** The base of both console consumers: prints records until a limit, a failure or Ctrl-C. */
 abstract class ConsoleReader extends Tool {
     private static final String TIMEOUT = "org.apache.kafka.common.errors.TimeoutException";
+    private static final String TERMINATING = "Error processing message, terminating consumer process: ";
     private static final long EXIT_WAIT_MS = 5000;
     private static final int OUTPUT_BUFFER_BYTES = 1 << 16;
     /** Caps an unlimited wait, so that its deadline does not overflow. */
@@ -48,23 +47,25 @@ abstract class ConsoleReader extends Tool {
 
     private final String logger;
     private final ClientLogger log = new ClientLogger("");
-    private final OutputStream records;
+    private final RecordOutput output;
     private final CountDownLatch done = new CountDownLatch(1);
-    private Iterator<ConsumerRecord<byte[], byte[]>> received = Collections.emptyIterator();
-    /** The record that is not printed because the formatter was unavailable, or null. */
-    private ConsumerRecord<byte[], byte[]> postponed;
+    /** The records of the last poll. */
+    private final List<ConsumerRecord<byte[], byte[]>> received = new ArrayList<>();
+    /** How many of the received records were formatted or skipped. */
+    private int processed;
+    /** How many of the processed records have reached the output. Only these may be committed. */
+    private int written;
     /** The main thread while its formatter waits, or null. At other times an interrupt would prevent the last commit. */
     private volatile Thread waiting;
 
-    private int messages;
-    private boolean reported;
-    private boolean outputFailed;
+    /** The written records of all polls. */
+    private long messages;
 
     /** @param records where records go, as bytes */
     ConsoleReader(String logger, OutputStream records, PrintStream out, PrintStream err) {
         super(Syntax.JOPT, out, err);
         this.logger = logger;
-        this.records = new BufferedOutputStream(records, OUTPUT_BUFFER_BYTES);
+        this.output = new RecordOutput(records);
     }
 
     /** Creates the consumer, and tells it what to read. */
@@ -80,11 +81,18 @@ abstract class ConsoleReader extends Tool {
     /** Called when a record is in the output's buffer, or was skipped because it cannot be formatted. */
     void onProcessed(ConsumerRecord<byte[], byte[]> record, boolean skipped) {}
 
+    /** Called when all processed records have reached the output. */
+    void onWritten() {}
+
     /** Ends a poll from another thread. */
     abstract void wakeup();
 
-    /** Closes the consumer. */
-    abstract void disconnect(List<ConsumerRecord<byte[], byte[]>> notShown);
+    /**
+     * Closes the consumer, and leaves the records that were not written for the next reader.
+     *
+     * @return false after it has reported that the group may deliver written records again, or has charged others a delivery
+     */
+    abstract boolean disconnect(List<ConsumerRecord<byte[], byte[]>> notWritten);
 
     /**
      * The group that the option or the settings name, or null.
@@ -110,11 +118,11 @@ abstract class ConsoleReader extends Tool {
         return MessageFormatters.named(format.formatter, format.settings(properties), this::notice);
     }
 
-    /** Prints the formatter's notice that a wait begins or ends. It flushes the earlier records first. */
-    private void notice(String line) {
+    /** Prints the formatter's notice that a wait begins or ends. It writes the earlier records first. */
+    private void notice(String text) {
         waiting = Thread.currentThread();
         flush();
-        err.println(line);
+        err.println(text);
     }
 
     @Override
@@ -142,23 +150,23 @@ abstract class ConsoleReader extends Tool {
         waiting = null;
         Thread onExit = new Thread(() -> stop(task), "consumer-shutdown-hook");
         Runtime.getRuntime().addShutdownHook(onExit);
+        int exitCode = FAILURE;
         try {
             if (task.topic() != null) {
                 MisspeltTopic.report(task.topic(), settings, this::hint);
             }
-            return process(task, formatter);
-        } catch (IOException e) {
-            outputFailed = true;
-            err.println("Unable to write to standard out, closing consumer.");
-            return SUCCESS;
-        } catch (RuntimeException e) {
-            report();
+            exitCode = process(task, formatter);
+        } catch (IOException | RuntimeException e) {
+            flush();
             log.error(logger, "Unknown error when running consumer: ", ShownFailure.of(e));
-            return FAILURE;
         } finally {
-            report();
-            done.countDown();
+            try {
+                exitCode = Math.max(exitCode, finish());
+            } finally {
+                done.countDown();
+            }
         }
+        return exitCode;
     }
 
     /** Handles Ctrl-C. It waits until the number of printed records has been reported. */
@@ -179,55 +187,71 @@ abstract class ConsoleReader extends Tool {
         }
     }
 
-    private void report() {
-        if (reported) {
-            return;
-        }
-        reported = true;
+    /** Writes the last records, closes the consumer and prints the total. Returns the exit code of these steps. */
+    private int finish() {
         // Ctrl-C may have interrupted the formatter. The last commit must still be sent.
         Thread.interrupted();
-        List<ConsumerRecord<byte[], byte[]>> notShown = new ArrayList<>();
-        if (postponed != null) {
-            notShown.add(postponed);
+        boolean failed = false;
+        if (!flush()) {
+            err.println("Unable to write to standard out, closing consumer.");
+            failed = !output.isClosedPipe();
+            if (failed) {
+                err.println(kafkaText(output.failure()));
+            }
         }
-        received.forEachRemaining(notShown::add);
-        disconnect(notShown);
-        flush();
+        failed |= !disconnect(received.subList(written, received.size()));
         err.println("Processed a total of " + messages + " messages");
         err.flush();
+        return failed ? FAILURE : SUCCESS;
     }
 
-    /** Returns whether all records have reached the output. */
-    final boolean flush() {
-        try {
-            records.flush();
-            return !outputFailed;
-        } catch (IOException e) {
-            // The reader of standard output has closed it. Standard error may still be read.
+    /** Writes the processed records. Returns whether they have reached the output. */
+    private boolean flush() {
+        if (!output.writeOut()) {
             return false;
         }
+        messages += processed - written;
+        written = processed;
+        onWritten();
+        return true;
     }
 
+    final boolean hasOutputFailed() {
+        return output.failure() != null;
+    }
+
+    final boolean hasWritten() {
+        return messages > 0;
+    }
+
+    /** Returns the exit code, without regard to a failure of the output. */
     private int process(Task task, MessageFormatter formatter) throws IOException {
         long timeoutMs = task.timeoutMs() < 0 ? Long.MAX_VALUE : task.timeoutMs();
-        while (messages < task.maxMessages() || task.maxMessages() == -1) {
-            if (!received.hasNext()) {
-                records.flush();
+        long limit = task.maxMessages() == -1 ? Long.MAX_VALUE : task.maxMessages();
+        while (messages + processed - written < limit) {
+            boolean polls = processed == received.size();
+            // A poll may commit all records of the earlier polls, so these must be written before it.
+            if ((polls || output.size() >= OUTPUT_BUFFER_BYTES) && !flush()) {
+                return SUCCESS;
+            }
+            if (polls) {
                 try {
-                    received = receive(
-                            timeoutMs, task.maxMessages() == -1 ? Integer.MAX_VALUE : task.maxMessages() - messages);
+                    if (!receive(timeoutMs, (int) Math.min(limit - messages, Integer.MAX_VALUE))) {
+                        log.error(logger, TERMINATING, ShownFailure.named(TIMEOUT));
+                        return SUCCESS;
+                    }
                 } catch (WakeupException e) {
                     return SUCCESS;
                 } catch (BootstrapException e) {
                     hint(e);
                     return FAILURE;
                 } catch (RuntimeException e) {
-                    log.error(logger, "Error processing message, terminating consumer process: ", shown(e));
+                    log.error(logger, TERMINATING, ShownFailure.of(e));
                     hint(e);
-                    return SUCCESS;
+                    return FAILURE;
                 }
             }
-            if (!show(task, received.next(), formatter)) {
+            if (!show(task, received.get(processed), formatter)) {
                 return FAILURE;
             }
         }
@@ -237,13 +261,11 @@ abstract class ConsoleReader extends Tool {
     /** Returns false if the record must be left for the next reader. */
     private boolean show(Task task, ConsumerRecord<byte[], byte[]> record, MessageFormatter formatter)
             throws IOException {
-        messages++;
+        boolean skipped = false;
         try {
-            formatter.write(record, records);
-            onProcessed(record, false);
+            formatter.write(record, output);
+            output.endRecord();
         } catch (FormatterUnavailableException e) {
-            messages--;
-            postponed = record;
             flush();
             err.println("Stopping before offset " + record.offset() + " of " + record.topic() + "-" + record.partition()
                     + ". " + e.getMessage());
@@ -253,27 +275,27 @@ abstract class ConsoleReader extends Tool {
                 throw e;
             }
             log.error(logger, "Error processing message, skipping this message: ", ShownFailure.of(e));
-            onProcessed(record, true);
+            output.dropRecord();
+            skipped = true;
         } finally {
             waiting = null;
         }
+        processed++;
+        onProcessed(record, skipped);
         return true;
     }
 
-    private static Throwable shown(RuntimeException e) {
-        return e instanceof ShownFailure ? e : ShownFailure.of(e);
-    }
-
-    private Iterator<ConsumerRecord<byte[], byte[]>> receive(long timeoutMs, int wanted) {
+    /** Waits for the next records. Returns false if none has come in time. */
+    private boolean receive(long timeoutMs, int wanted) {
+        received.clear();
+        processed = 0;
+        written = 0;
         long beganNs = System.nanoTime();
         long leftMs = timeoutMs;
         do {
-            ConsumerRecords<byte[], byte[]> polled = poll(Duration.ofMillis(Math.min(leftMs, LONGEST_WAIT_MS)), wanted);
-            if (!polled.isEmpty()) {
-                return polled.iterator();
-            }
+            poll(Duration.ofMillis(Math.min(leftMs, LONGEST_WAIT_MS)), wanted).forEach(received::add);
             leftMs = timeoutMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs);
-        } while (leftMs > 0);
-        throw ShownFailure.named(TIMEOUT);
+        } while (received.isEmpty() && leftMs > 0);
+        return !received.isEmpty();
     }
 }

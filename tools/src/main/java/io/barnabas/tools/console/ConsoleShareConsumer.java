@@ -74,7 +74,7 @@ public final class ConsoleShareConsumer extends ConsoleReader {
         if (options.fromBeginning) {
             throw new UsageException("A share consumer cannot choose where it starts.", startAdvice);
         }
-        int exitCode = consume(
+        return consume(
                 new Task(
                         options.topic,
                         options.maxMessages,
@@ -83,7 +83,6 @@ public final class ConsoleShareConsumer extends ConsoleReader {
                         options.systestEvents),
                 settings,
                 formatter(options.format, options.properties));
-        return unconfirmed ? FAILURE : exitCode;
     }
 
     @Override
@@ -99,7 +98,6 @@ public final class ConsoleShareConsumer extends ConsoleReader {
 
     @Override
     ConsumerRecords<byte[], byte[]> poll(Duration wait, int wanted) {
-        acknowledgeBuffered();
         String advice = startAdvice;
         startAdvice = null;
         try {
@@ -116,7 +114,8 @@ public final class ConsoleShareConsumer extends ConsoleReader {
         }
     }
 
-    private void acknowledgeBuffered() {
+    @Override
+    void onWritten() {
         buffered.forEach(outcome -> consumer.acknowledge(outcome.record(), outcome.type()));
         buffered.clear();
     }
@@ -133,18 +132,16 @@ public final class ConsoleShareConsumer extends ConsoleReader {
 
     /** Closes the consumer, which releases all records that have not reached the output. */
     @Override
-    void disconnect(List<ConsumerRecord<byte[], byte[]>> notShown) {
-        if (flush()) {
-            acknowledgeBuffered();
-        } else {
+    boolean disconnect(List<ConsumerRecord<byte[], byte[]>> notWritten) {
+        if (hasOutputFailed()) {
             unconfirmed = true;
-            err.println(
-                    "Could not write to standard output. The records are released, and each has used up a delivery.");
+            err.println("The records that were not written are released, and each has used up a delivery.");
         }
         try {
             consumer.close();
         } catch (AcknowledgementFailedException e) {
             warn(e);
         }
+        return !unconfirmed;
     }
 }

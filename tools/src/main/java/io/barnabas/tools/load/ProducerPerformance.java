@@ -1,6 +1,7 @@
 package io.barnabas.tools.load;
 
 import io.barnabas.cli.Heading;
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
@@ -10,6 +11,7 @@ import io.barnabas.clients.producer.Producer;
 import io.barnabas.clients.producer.ProducerConfig;
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.serialization.Serializers;
+import io.barnabas.tools.SendFailures;
 import io.barnabas.tools.Tool;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -110,6 +112,7 @@ public final class ProducerPerformance extends Tool {
     @Option(names = "--print-metrics", description = "At the end, print the totals of the run as metrics.")
     boolean printMetrics;
 
+    private final SendFailures failures = new SendFailures(!StandardStream.ERR.isTerminal());
     private volatile BootstrapException unreachable;
     private LatencyStats stats;
 
@@ -119,11 +122,6 @@ public final class ProducerPerformance extends Tool {
 
     public static void main(String[] args) {
         exit(new ProducerPerformance(System.out, System.err), args);
-    }
-
-    @Override
-    protected int exitCodeAfter(UsageException mistake) {
-        return given().words().isEmpty() ? SUCCESS : FAILURE;
     }
 
     @Override
@@ -141,7 +139,7 @@ public final class ProducerPerformance extends Tool {
                 stats.metrics(settings.get(ClientConfigs.CLIENT_ID), producer.statistics())
                         .print(out);
             }
-            return SUCCESS;
+            return failures.report(records, err);
         }
     }
 
@@ -213,9 +211,10 @@ public final class ProducerPerformance extends Tool {
                 return;
             }
             stats.skip();
+            boolean shown = failures.add(failure);
             if (failure instanceof BootstrapException noBroker) {
                 unreachable = noBroker;
-            } else {
+            } else if (shown) {
                 err.println(kafkaText(failure));
             }
         };

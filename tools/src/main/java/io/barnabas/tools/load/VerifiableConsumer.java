@@ -2,7 +2,6 @@ package io.barnabas.tools.load;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
-import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
@@ -16,9 +15,14 @@ import io.barnabas.clients.consumer.WakeupException;
 import io.barnabas.clients.serialization.Deserializers;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.RecordOutput;
 import io.barnabas.tools.ShownFailure;
 import io.barnabas.tools.Tool;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -115,19 +119,18 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
     String remoteAssignor;
 
     private final CountDownLatch done = new CountDownLatch(1);
+    private final RecordOutput output;
     private int consumed;
+    private boolean lastCommitFailed;
 
-    VerifiableConsumer(PrintStream out, PrintStream err) {
+    /** @param events where the lines of JSON go */
+    VerifiableConsumer(OutputStream events, PrintStream out, PrintStream err) {
         super(Syntax.ARGPARSE, out, err);
+        this.output = new RecordOutput(events);
     }
 
     public static void main(String[] args) {
-        exit(new VerifiableConsumer(System.out, System.err), args);
-    }
-
-    @Override
-    protected int exitCodeAfter(UsageException mistake) {
-        return given().words().isEmpty() ? SUCCESS : FAILURE;
+        exit(new VerifiableConsumer(new FileOutputStream(FileDescriptor.out), System.out, System.err), args);
     }
 
     @Override
@@ -135,7 +138,12 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
         Consumer<String, String> consumer = new Consumer<>(settings(), Deserializers.string(), Deserializers.string());
         Thread onExit = new Thread(() -> stop(consumer), "verifiable-consumer-shutdown-hook");
         Runtime.getRuntime().addShutdownHook(onExit);
-        return consume(consumer);
+        int exitCode = consume(consumer);
+        if (output.failure() != null && !output.isClosedPipe()) {
+            err.println("Unable to write to standard out: " + output.failure().getMessage());
+            return FAILURE;
+        }
+        return lastCommitFailed || consumer.hasLastCommitFailed() ? FAILURE : exitCode;
     }
 
     private Map<String, String> settings() {
@@ -161,8 +169,15 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
         try {
             print(Events.now("startup_complete"));
             consumer.subscribe(List.of(topic), this);
-            while (!isFinished()) {
-                Map<TopicPartition, OffsetAndMetadata> offsets = onReceived(consumer.poll(LONGEST_WAIT));
+            while (!isFinished() && output.failure() == null) {
+                ConsumerRecords<String, String> records = consumer.poll(LONGEST_WAIT);
+                Map<TopicPartition, OffsetAndMetadata> offsets = onReceived(records);
+                if (output.failure() != null) {
+                    offsets.clear();
+                }
+                if (isFinished() || output.failure() != null) {
+                    seekToUnreported(consumer, records, offsets);
+                }
                 if (!autoCommit && !offsets.isEmpty()) {
                     commit(consumer, offsets);
                 }
@@ -177,11 +192,23 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
             new ClientLogger("")
                     .error(LOGGER, "Error during processing, terminating consumer process: ", ShownFailure.of(e));
             hint(e);
-            return SUCCESS;
+            return FAILURE;
         } finally {
             consumer.close();
             print(Events.now("shutdown_complete"));
             done.countDown();
+        }
+    }
+
+    /** Keeps the last automatic commit from covering records that were fetched, but not reported. */
+    private static void seekToUnreported(
+            Consumer<String, String> consumer,
+            ConsumerRecords<String, String> records,
+            Map<TopicPartition, OffsetAndMetadata> reported) {
+        for (TopicPartition partition : records.partitions()) {
+            OffsetAndMetadata next = reported.get(partition);
+            consumer.seek(
+                    partition, next == null ? records.records(partition).get(0).offset() : next.offset());
         }
     }
 
@@ -193,7 +220,6 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        out.flush();
     }
 
     private boolean isFinished() {
@@ -262,6 +288,7 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
         if (failure != null) {
             event.with("error", failure.getMessage());
         }
+        lastCommitFailed = failure != null;
         print(event.with("success", failure == null));
     }
 
@@ -286,6 +313,8 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
     }
 
     private void print(JsonObject event) {
-        out.println(event);
+        output.write((event + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));
+        output.endRecord();
+        output.writeOut();
     }
 }

@@ -12,6 +12,7 @@ import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.producer.RecordMetadata;
 import io.barnabas.clients.serialization.Serializers;
 import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.SendFailures;
 import io.barnabas.tools.Tool;
 import java.io.PrintStream;
 import java.util.HashMap;
@@ -90,6 +91,7 @@ public final class VerifiableProducer extends Tool {
     @GuardedBy("this")
     private long acked;
 
+    private final SendFailures failures = new SendFailures(true);
     private volatile BootstrapException unreachable;
 
     VerifiableProducer(PrintStream out, PrintStream err) {
@@ -98,11 +100,6 @@ public final class VerifiableProducer extends Tool {
 
     public static void main(String[] args) {
         exit(new VerifiableProducer(System.out, System.err), args);
-    }
-
-    @Override
-    protected int exitCodeAfter(UsageException mistake) {
-        return given().words().isEmpty() ? SUCCESS : FAILURE;
     }
 
     @Override
@@ -123,10 +120,13 @@ public final class VerifiableProducer extends Tool {
         Runtime.getRuntime().addShutdownHook(onExit);
         print(Events.now("startup_complete"));
         sendAll(producer, throttle);
+        producer.close();
         if (unreachable != null) {
             throw unreachable;
         }
-        return SUCCESS;
+        synchronized (this) {
+            return failures.report(sent, err);
+        }
     }
 
     private Map<String, String> settings() {
@@ -179,6 +179,7 @@ public final class VerifiableProducer extends Tool {
             }
             return;
         }
+        failures.add(failure);
         if (failure instanceof BootstrapException noBroker) {
             unreachable = noBroker;
         }

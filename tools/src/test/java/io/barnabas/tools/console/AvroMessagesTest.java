@@ -202,10 +202,7 @@ class AvroMessagesTest {
 
         assertThrows(SerializationException.class, () -> formatted(null, data));
         assertThrows(FormatterUnavailableException.class, () -> formatted(null, data));
-        assertThrows(
-                FormatterUnavailableException.class,
-                () -> formatted(null, data, "schema.registry.wait.ms=0", "print.offset=true"));
-        assertEquals(0, output.size());
+        assertThrows(FormatterUnavailableException.class, () -> formatted(null, data, "schema.registry.wait.ms=0"));
     }
 
     @Test

@@ -14,7 +14,15 @@ class LoadTranscriptTest {
                         "kafka-verifiable-producer",
                         "kafka-verifiable-consumer",
                         "kafka-e2e-latency")
-                .flatMap(Transcripts::of);
+                .flatMap(Transcripts::of)
+                .map(LoadTranscriptTest::failingWithoutArguments);
+    }
+
+    /** Three of Apache's commands exit with 0 without any argument. Ours treat that as any other mistake. */
+    private static Transcripts.Case failingWithoutArguments(Transcripts.Case apache) {
+        return apache.command().isEmpty()
+                ? new Transcripts.Case(apache.tool(), "", apache.out(), apache.err(), 1, apache.ours())
+                : apache;
     }
 
     @ParameterizedTest
@@ -23,7 +31,7 @@ class LoadTranscriptTest {
         Transcripts.check(expected, (out, err) -> switch (expected.tool()) {
             case "kafka-producer-perf-test" -> new ProducerPerformance(out, err);
             case "kafka-consumer-perf-test" -> new ConsumerPerformance(out, err, ProgressLine.none());
-            case "kafka-verifiable-consumer" -> new VerifiableConsumer(out, err);
+            case "kafka-verifiable-consumer" -> new VerifiableConsumer(out, out, err);
             case "kafka-verifiable-producer" -> new VerifiableProducer(out, err);
             default -> new EndToEndLatency(out, err);
         });

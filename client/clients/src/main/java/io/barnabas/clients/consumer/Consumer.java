@@ -415,4 +415,9 @@ public final class Consumer<K, V> implements AutoCloseable {
             access.exitClosed();
         }
     }
+
+    /** Whether the automatic commit in {@link #close} has failed or timed out. Closing only logs that, as Kafka's consumer does. */
+    public boolean hasLastCommitFailed() {
+        return coordinator != null && coordinator.hasLastCommitFailed();
+    }
 }

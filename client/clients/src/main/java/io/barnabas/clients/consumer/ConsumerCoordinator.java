@@ -62,6 +62,7 @@ final class ConsumerCoordinator implements GroupProtocol {
     private OffsetCommits.Commit preparing;
     private long prepareDeadlineMs;
     private long prepareRetryMs;
+    private boolean lastCommitFailed;
 
     ConsumerCoordinator(
             ConsumerConfig config,
@@ -426,9 +427,17 @@ final class ConsumerCoordinator implements GroupProtocol {
             last = autoCommitNow();
             waiter.awaitQuietly(deadlineMs, () -> !commits.isBusy());
         }
-        if (last != null && last.failure() != null) {
-            log.warn(LOGGER, "The last auto-commit failed: " + last.failure().getMessage());
+        lastCommitFailed = last != null && (!last.isDone() || last.failure() != null);
+        if (lastCommitFailed) {
+            log.warn(
+                    LOGGER,
+                    "The last auto-commit failed: "
+                            + (last.isDone() ? last.failure().getMessage() : "The coordinator has not answered."));
         }
+    }
+
+    boolean hasLastCommitFailed() {
+        return lastCommitFailed;
     }
 
     /** Commits and leaves, and waits for the answers. */

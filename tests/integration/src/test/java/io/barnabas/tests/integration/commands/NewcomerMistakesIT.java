@@ -171,9 +171,13 @@ class NewcomerMistakesIT {
 
     private static List<Mistake> writing() {
         return List.of(
-                here("message too large", 0, "kafka-console-producer.sh", "--topic", "orders")
+                here("message too large", 1, "kafka-console-producer.sh", "--topic", "orders")
                         .withInput("x".repeat(2_000_000) + "\n")
-                        .says("larger than 1048576", "max.request.size", "max.message.bytes"),
+                        .says(
+                                "larger than 1048576",
+                                "max.request.size",
+                                "max.message.bytes",
+                                "1 record was not stored"),
                 Mistake.typed("producer without a server", 1, "kafka-console-producer.sh", "--topic", "orders")
                         .says("bootstrap-server", "--bootstrap-server localhost:9092"),
                 here("Avro producer without a topic", 1, "kafka-avro-console-producer.sh")
