@@ -20,9 +20,10 @@ import org.junit.jupiter.api.condition.OS;
 
 /**
  * Compares tools with Apache Kafka 3.9.1's commands on command lines that need no broker. The files {@code <tool>.transcript} hold
- * Apache's recorded output without stack frames. The exit code is always the same, and so is the output, with these exceptions:
+ * Apache's recorded output without stack frames. The exit code and the output are the same, with these exceptions:
  *
  * <ul>
+ *   <li>{@code --- exit 0, ours 1} marks a failure after which Apache's command reports success.
  *   <li>{@code <usage>} and {@code <synopsis>} stand for Apache's help. We print our own help if the user asks for it.
  *   <li>A usage error is one line and an example. The line is part of Apache's output, or it follows the case after {@code --- ours}.
  *   <li>{@code <explanation>} stands for a longer text that is in our own words.
@@ -72,8 +73,9 @@ public final class Transcripts {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Pattern block = Pattern.compile("(?m)^\\$ " + tool
-                + "(.*)\n--- stdout\n((?s:.*?))--- stderr\n((?s:.*?))--- exit (\\d+)$(?:\n--- ours\n(.*))?");
+        Pattern block = Pattern.compile(
+                "(?m)^\\$ " + tool
+                        + "(.*)\n--- stdout\n((?s:.*?))--- stderr\n((?s:.*?))--- exit (?:0, ours )?(\\d+)$(?:\n--- ours\n(.*))?");
         List<Case> cases = new ArrayList<>();
         for (Matcher each = block.matcher(text); each.find(); ) {
             cases.add(new Case(
@@ -106,8 +108,7 @@ public final class Transcripts {
             assertTrue(printed.contains("\nUsage: " + expected.tool()), printed + errors);
             assertEquals("", errors);
         } else if (errors.contains("\nExample: ")) {
-            // Where the exit code does not tell of the mistake, scripts read Apache's line on standard output.
-            assertEquals(exit == 0 && expected.out().contains("Error: ") ? expected.out() : "", printed);
+            assertEquals("", printed);
             checkUsageError(expected, errors.lines().toList());
         } else {
             assertNull(expected.ours(), errors);

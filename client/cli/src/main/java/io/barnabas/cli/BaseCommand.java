@@ -22,6 +22,9 @@ public abstract class BaseCommand implements Callable<Integer> {
     public static final int SUCCESS = 0;
     public static final int FAILURE = 1;
 
+    /** The exit code of a command that has worked, but reports problems or unfinished work. */
+    public static final int PROBLEMS = 2;
+
     /** Starts every line of advice. */
     public static final String HINT = "Hint: ";
 

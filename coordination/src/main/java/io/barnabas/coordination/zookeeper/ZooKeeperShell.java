@@ -17,6 +17,9 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -37,6 +40,7 @@ public final class ZooKeeperShell extends ZooKeeperMain {
     private static final String USAGE =
             "USAGE: bin/zookeeper-shell.sh zookeeper_host:port[/path] [-zk-tls-config-file file] [args...]";
     private static final String TLS_FILE_OPTION = "-zk-tls-config-file";
+    private static final Pattern DELETE_ALL = Pattern.compile("\\s*deleteall\\s[^/]*?(['\"]?)(/.*?)\\1(\\s|$)");
 
     private final ZooKeeperConfig config;
     private volatile @Nullable CountDownLatch connected;
@@ -120,8 +124,28 @@ public final class ZooKeeperShell extends ZooKeeperMain {
         BufferedReader reader = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
         prompt(terminal);
         for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+            int earlier = exitCode;
             executeLine(line);
+            // ZooKeeper keeps only the result of the last command, which would hide a failure in the middle of a
+            // script.
+            if (!terminal && earlier != 0) {
+                exitCode = earlier;
+            }
             prompt(terminal);
+        }
+    }
+
+    /** ZooKeeper's {@code deleteall} reports success even after it has printed that some znodes are left. */
+    @Override
+    public void executeLine(String line) throws InterruptedException, IOException {
+        super.executeLine(line);
+        Matcher deletion = DELETE_ALL.matcher(line);
+        try {
+            if (exitCode == 0 && deletion.lookingAt() && zk.exists(deletion.group(2), false) != null) {
+                exitCode = 1;
+            }
+        } catch (KeeperException e) {
+            exitCode = 1;
         }
     }
 

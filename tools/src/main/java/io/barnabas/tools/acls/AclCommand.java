@@ -8,6 +8,7 @@ import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourcePatternFilter;
+import io.barnabas.tools.TerseException;
 import io.barnabas.tools.ToolException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.BufferedReader;
@@ -163,7 +164,13 @@ public final class AclCommand extends AdminTool {
         }
         out.println(question);
         out.flush();
-        return "y".equalsIgnoreCase(in.readLine());
+        String answer = in.readLine();
+        if (answer == null) {
+            throw new TerseException(
+                    "The input has ended without an answer, so these ACLs stay.",
+                    "--force removes them without a question.");
+        }
+        return "y".equalsIgnoreCase(answer);
     }
 
     private void list(AclService acls, List<String> principals) throws ExecutionException, InterruptedException {

@@ -57,16 +57,16 @@ public final class BrokerApiVersionsCommand extends AdminTool {
     @Override
     public Integer call() throws ExecutionException, InterruptedException, IOException {
         try (Admin admin = connect(bootstrapServer, commandConfig, null)) {
-            describe(admin);
+            return describe(admin);
         }
-        return SUCCESS;
     }
 
-    private void describe(Admin admin) throws ExecutionException, InterruptedException {
+    private int describe(Admin admin) throws ExecutionException, InterruptedException {
         List<Node> brokers = new ArrayList<>(admin.describeCluster().get().nodes());
         brokers.sort(Comparator.comparingInt(Node::id));
         Map<Node, CompletableFuture<BrokerApiVersions>> answers =
                 admin.describeApiVersions(brokers, CallOptions.DEFAULT);
+        int exitCode = SUCCESS;
         for (Node broker : brokers) {
             try {
                 out.print(broker + " -> " + text(answers.get(broker).get()) + "\n");
@@ -75,8 +75,10 @@ public final class BrokerApiVersionsCommand extends AdminTool {
                     throw e;
                 }
                 out.print(broker + " -> ERROR: " + kafkaText(e.getCause()) + "\n");
+                exitCode = FAILURE;
             }
         }
+        return exitCode;
     }
 
     private static String text(BrokerApiVersions broker) {

@@ -52,18 +52,21 @@ final class ClientEntityConfigs {
         return type.equals(USERS) || type.equals(CLIENTS) || type.equals(IPS);
     }
 
-    void describe(PrintStream out) throws ExecutionException, InterruptedException {
+    /** Returns false if the credentials of a user could not be read. */
+    boolean describe(PrintStream out) throws ExecutionException, InterruptedException {
         quotas.describe(types, names, out);
+        boolean complete = true;
         // A default entity has no credentials.
         if (types.equals(List.of(USERS)) && !names.contains("")) {
             for (UserScramCredentials user :
                     admin.describeUserScramCredentials(names).get()) {
-                describe(user, out);
+                complete &= describe(user, out);
             }
         }
+        return complete;
     }
 
-    private static void describe(UserScramCredentials user, PrintStream out) {
+    private static boolean describe(UserScramCredentials user, PrintStream out) {
         ApiException failure = user.failure();
         if (failure == null) {
             StringJoiner text = new StringJoiner(", ");
@@ -75,7 +78,9 @@ final class ClientEntityConfigs {
             String exception = failure.error().exceptionName();
             out.println("Error retrieving SCRAM credential configs for user-principal '" + user.user() + "': "
                     + exception.substring(exception.lastIndexOf('.') + 1) + ": " + failure.getMessage());
+            return false;
         }
+        return true;
     }
 
     void alter(ConfigChanges changes) throws ExecutionException, InterruptedException {

@@ -57,8 +57,8 @@ public final class ClusterTool extends AdminTool {
                 description = "Refused: a cluster with ZooKeeper has no KRaft controllers.")
         String bootstrapController;
 
-        /** Sends the request, and returns the line to print. */
-        abstract String execute(Admin admin) throws ExecutionException, InterruptedException;
+        /** Sends the request, prints the result and returns the exit code. */
+        abstract int execute(Admin admin) throws ExecutionException, InterruptedException;
 
         @Override
         public Integer call() throws IOException, ExecutionException, InterruptedException {
@@ -68,8 +68,7 @@ public final class ClusterTool extends AdminTool {
             }
             tool.given().require("bootstrap-server");
             try (Admin admin = connect(bootstrapServer, config, null)) {
-                tool.out.println(execute(admin));
-                return SUCCESS;
+                return execute(admin);
             }
         }
     }
@@ -83,9 +82,10 @@ public final class ClusterTool extends AdminTool {
             })
     static final class ClusterId extends Subcommand {
         @Override
-        String execute(Admin admin) throws ExecutionException, InterruptedException {
+        int execute(Admin admin) throws ExecutionException, InterruptedException {
             String clusterId = admin.describeCluster().get().clusterId();
-            return clusterId == null ? "No cluster ID found." : "Cluster ID: " + clusterId;
+            tool.out.println(clusterId == null ? "No cluster ID found." : "Cluster ID: " + clusterId);
+            return clusterId == null ? FAILURE : SUCCESS;
         }
     }
 
@@ -107,15 +107,17 @@ public final class ClusterTool extends AdminTool {
         int broker;
 
         @Override
-        String execute(Admin admin) throws ExecutionException, InterruptedException {
+        int execute(Admin admin) throws ExecutionException, InterruptedException {
             try {
                 admin.unregisterBroker(broker).get();
-                return "Broker " + broker + " is no longer registered.";
+                tool.out.println("Broker " + broker + " is no longer registered.");
+                return SUCCESS;
             } catch (ExecutionException e) {
                 if (Errors.forException(e) != Errors.UNSUPPORTED_VERSION) {
                     throw e;
                 }
-                return "The target cluster does not support the broker unregistration API.";
+                tool.out.println("The target cluster does not support the broker unregistration API.");
+                return FAILURE;
             }
         }
     }

@@ -68,9 +68,8 @@ public final class ConfigCommand extends AdminTool {
             return SUCCESS;
         }
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, null)) {
-            execute(admin, type, names, changes);
+            return execute(admin, type, names, changes);
         }
-        return SUCCESS;
     }
 
     @Override
@@ -111,17 +110,16 @@ public final class ConfigCommand extends AdminTool {
         }
     }
 
-    private void execute(Admin admin, String type, List<String> names, ConfigChanges changes)
+    private int execute(Admin admin, String type, List<String> names, ConfigChanges changes)
             throws ExecutionException, InterruptedException {
         if (ClientEntityConfigs.isServed(type)) {
             ClientEntityConfigs configs = new ClientEntityConfigs(admin, options.entityTypes(), names);
-            if (options.alter) {
-                configs.alter(changes);
-                printCompleted(type, names.get(0));
-            } else {
-                configs.describe(out);
+            if (!options.alter) {
+                return configs.describe(out) ? SUCCESS : FAILURE;
             }
-            return;
+            configs.alter(changes);
+            printCompleted(type, names.get(0));
+            return SUCCESS;
         }
         ConfigDescriber describer = new ConfigDescriber(admin, out);
         try {
@@ -130,6 +128,7 @@ public final class ConfigCommand extends AdminTool {
             } else {
                 describer.describe(type, names.isEmpty() ? null : names.get(0), options.all);
             }
+            return SUCCESS;
         } catch (ExecutionException e) {
             if (type.equals(ConfigCommandOptions.TOPICS)
                     && Errors.forException(e) == Errors.UNKNOWN_TOPIC_OR_PARTITION) {

@@ -72,12 +72,11 @@ public final class DeleteRecordsCommand extends AdminTool {
     @Override
     public Integer call() throws ExecutionException, InterruptedException, IOException {
         try (Admin admin = connect(bootstrapServer, commandConfig, null)) {
-            delete(admin, OffsetsFile.parse(content(offsetFile)));
+            return delete(admin, OffsetsFile.parse(content(offsetFile)));
         }
-        return SUCCESS;
     }
 
-    private void delete(Admin admin, Map<TopicPartition, List<Long>> offsets)
+    private int delete(Admin admin, Map<TopicPartition, List<Long>> offsets)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> before = new TreeMap<>();
         Set<TopicPartition> duplicates = new TreeSet<>();
@@ -108,6 +107,7 @@ public final class DeleteRecordsCommand extends AdminTool {
                 hint(failure);
             }
         }
+        return failures.isEmpty() ? SUCCESS : FAILURE;
     }
 
     private ApiException print(

@@ -205,7 +205,6 @@ public final class FeatureCommand extends AdminTool {
                 "kafka-features.sh --bootstrap-server localhost:9092 check-transactions --ignore 'billing-.*'"
             })
     static final class CheckTransactions extends Subcommand {
-        private static final int NOT_READY = 2;
         private static final CallOptions PER_BROKER = new CallOptions(10_000);
 
         @Option(
@@ -224,7 +223,7 @@ public final class FeatureCommand extends AdminTool {
                     throw new ExecutionException(failure);
                 }
             }
-            return new TransactionVersionsReport(tool.out).print(responses, ignored) ? SUCCESS : NOT_READY;
+            return new TransactionVersionsReport(tool.out).print(responses, ignored) ? SUCCESS : PROBLEMS;
         }
     }
 

@@ -11,6 +11,7 @@ import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.admin.TopicPartitionInfo;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Hints;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TerseException;
@@ -114,11 +115,10 @@ public final class GetOffsetShell extends AdminTool {
             List<TopicPartition> partitions = partitions(admin, filter);
             if (partitions.isEmpty()) {
                 throw new TerseException(
-                        "Could not match any topic-partitions with the specified filters", hintOfNoMatch());
+                        "Could not match any topic-partitions with the specified filters", hintOfNoMatch(admin));
             }
-            print(admin, partitions, spec);
+            return print(admin, partitions, spec);
         }
-        return SUCCESS;
     }
 
     @Override
@@ -131,8 +131,19 @@ public final class GetOffsetShell extends AdminTool {
         return failed(err, ERROR, failure);
     }
 
-    private String hintOfNoMatch() {
-        return topic == null || known.contains(topic) ? null : Hints.ofMissingTopic(topic, known);
+    private String hintOfNoMatch(Admin admin) throws InterruptedException {
+        if (topic == null || known.contains(topic)) {
+            return null;
+        }
+        // Brokers leave forbidden topics out of their list, so only a request by name tells of a missing permission.
+        try {
+            admin.describeTopics(List.of(topic)).get(topic).get();
+        } catch (ExecutionException e) {
+            if (Errors.forException(e) == Errors.TOPIC_AUTHORIZATION_FAILED) {
+                return "this client is not authorized to describe a topic '" + topic + "'.";
+            }
+        }
+        return Hints.ofMissingTopic(topic, known);
     }
 
     private OffsetSpec spec() {
@@ -168,12 +179,13 @@ public final class GetOffsetShell extends AdminTool {
         return partitions;
     }
 
-    private void print(Admin admin, List<TopicPartition> partitions, OffsetSpec spec)
+    private int print(Admin admin, List<TopicPartition> partitions, OffsetSpec spec)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetSpec> asked = new LinkedHashMap<>();
         partitions.forEach(partition -> asked.put(partition, spec));
         Map<TopicPartition, CompletableFuture<OffsetInfo>> futures = admin.listOffsets(asked);
         StringBuilder lines = new StringBuilder();
+        int exitCode = SUCCESS;
         for (TopicPartition partition : partitions) {
             try {
                 long offset = futures.get(partition).get().offset();
@@ -192,8 +204,10 @@ public final class GetOffsetShell extends AdminTool {
                                         + " failed due to an unexpected error " + api.error());
                 err.println("Skip getting offsets for topic-partition " + partition + " due to error: "
                         + kafkaText(e.getCause()));
+                exitCode = FAILURE;
             }
         }
         out.print(lines);
+        return exitCode;
     }
 }

@@ -104,7 +104,9 @@ final class ReplicaVerifier {
     private boolean verify(TopicPartition partition, Map<Integer, PartitionData> replicas) {
         for (Map.Entry<Integer, PartitionData> replica : replicas.entrySet()) {
             Errors error = Errors.forCode(replica.getValue().errorCode());
-            if (error != Errors.NONE) {
+            if (error == Errors.TOPIC_AUTHORIZATION_FAILED) {
+                throw error.exception("Not authorized to read the replicas of " + partition + ".");
+            } else if (error != Errors.NONE) {
                 unreadable.put(partition, "broker " + replica.getKey() + " answers " + error);
                 return true;
             }

@@ -69,20 +69,22 @@ public final class BalanceCommand extends AdminTool {
         options.check(given());
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
             if (options.status) {
-                report.status(admin.privateCalls()
+                DescribeBalancerResponseData state = admin.privateCalls()
                         .describeBalancer(0, CallOptions.DEFAULT)
-                        .get());
+                        .get();
+                report.status(state);
+                return BalanceReport.isHeldUp(state) ? PROBLEMS : SUCCESS;
             } else if (options.plan) {
                 plan(admin);
             } else if (options.demote >= 0 || options.undemote >= 0) {
-                handOver(admin, Math.max(options.demote, options.undemote), options.demote >= 0);
+                return handOver(admin, Math.max(options.demote, options.undemote), options.demote >= 0);
             } else {
                 confirm(admin.privateCalls()
                         .alterBalancer(options.change())
                         .get()
                         .overrides());
                 if (options.execute || options.drain >= 0) {
-                    follow(admin);
+                    return follow(admin);
                 }
             }
         }
@@ -158,11 +160,11 @@ public final class BalanceCommand extends AdminTool {
         }
     }
 
-    private void follow(Admin admin) throws ExecutionException, InterruptedException {
+    private int follow(Admin admin) throws ExecutionException, InterruptedException {
         out.println((options.execute ? "Balancing the cluster. " : "Draining broker " + options.drain + ". ")
                 + (options.noWait ? "--status shows the progress." : "Ctrl-C ends only this display, not the moves."));
         if (options.noWait) {
-            return;
+            return SUCCESS;
         }
         List<String> notes = display.follow(admin).notes();
         report.sentences("Notes", notes);
@@ -173,15 +175,17 @@ public final class BalanceCommand extends AdminTool {
         } else if (plan.plannedMoves() > 0) {
             out.println(
                     "The balancer has stopped. A new plan has " + count(plan.plannedMoves(), "move") + ": see --plan.");
+            return PROBLEMS;
         } else if (plan.brokers().stream().anyMatch(broker -> broker.state().equals("restarting"))) {
             out.println("The balancer has made all moves that it can for now."
                     + " Run --execute again when --plan shows no broker as restarting.");
         } else {
             out.println(notes.isEmpty() ? "The cluster is balanced." : "The balancer has made all moves that it can.");
         }
+        return SUCCESS;
     }
 
-    private void handOver(Admin admin, int broker, boolean demotes) throws ExecutionException, InterruptedException {
+    private int handOver(Admin admin, int broker, boolean demotes) throws ExecutionException, InterruptedException {
         boolean wasDemoted = admin.privateCalls()
                 .describeBalancer(0, CallOptions.DEFAULT)
                 .get()
@@ -193,7 +197,7 @@ public final class BalanceCommand extends AdminTool {
                         ? " is demoted until --undemote " + broker + "."
                         : wasDemoted ? " is no longer demoted." : " was not demoted."));
         if (options.noWait) {
-            return;
+            return SUCCESS;
         }
         DescribeBalancerResponseData state = display.followHandover(admin, broker);
         if (state.demoted().contains(broker) != demotes) {
@@ -205,11 +209,13 @@ public final class BalanceCommand extends AdminTool {
             out.println("It is not running. After its start, it may lead like any other broker.");
         } else if (handover.blocked() > 0) {
             report.handover(handover, demotes);
+            return PROBLEMS;
         } else if (demotes) {
             out.println("It leads no partitions.");
         } else if (wasDemoted) {
             out.println("It has its leadership back.");
         }
+        return SUCCESS;
     }
 
     /**

@@ -15,7 +15,10 @@ final class BalanceOptions {
     };
 
     @Heading("Actions (choose one)")
-    @Option(names = "--status", description = "Print the mode, the running moves, and why the balancer waits.")
+    @Option(
+            names = "--status",
+            description =
+                    "Print the mode, the running moves, and why the balancer waits. The exit code is 2 if anything but --pause holds it up.")
     boolean status;
 
     @Option(

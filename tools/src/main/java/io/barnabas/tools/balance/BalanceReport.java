@@ -82,6 +82,13 @@ final class BalanceReport extends Report {
         sentences("Notes", state.notes());
     }
 
+    /** Whether the status shows work that cannot go on. A pause does not count, although it is one of the reasons for waiting. */
+    static boolean isHeldUp(DescribeBalancerResponseData state) {
+        return state.waiting().size() > (state.paused() ? 1 : 0)
+                || state.running().stream().anyMatch(move -> move.stalledMs() >= STALLED_MS)
+                || state.handovers().stream().anyMatch(handover -> handover.blocked() > 0);
+    }
+
     /** The broker's handover in a state, or an empty one. */
     static BalancerHandover handoverOf(int broker, DescribeBalancerResponseData state) {
         return state.handovers().stream()

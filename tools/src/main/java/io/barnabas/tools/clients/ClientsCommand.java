@@ -42,9 +42,6 @@ import picocli.CommandLine.Mixin;
             "kafka-clients.sh --bootstrap-server localhost:9092 --outdated"
         })
 public final class ClientsCommand extends AdminTool {
-    /** The exit code of {@code --outdated} and {@code --exposed} if there is such a client, or may be. */
-    private static final int NOT_READY = 2;
-
     private static final CallOptions PER_BROKER = new CallOptions(5_000);
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
@@ -83,7 +80,7 @@ public final class ClientsCommand extends AdminTool {
                 if (out.checkError() || !refreshes || iteration == options.iterations) {
                     return options.isCheck()
                                     && !(rows.isEmpty() && list.unseen().isEmpty())
-                            ? NOT_READY
+                            ? PROBLEMS
                             : SUCCESS;
                 }
                 TimeUnit.SECONDS.sleep(options.refreshSeconds);

@@ -13,6 +13,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -136,11 +137,13 @@ public final class ConnectorCommand extends BaseCommand {
             // New settings alone do not restart what has failed.
             rest.send("POST", path + "/restart?includeTasks=true&onlyFailed=true", null);
         }
-        int result = show(connector, awaitStart(path + "/status", isNew));
-        if (result == FAILURE) {
-            err.println("For details, run: bin/barnabas log connect");
+        String state = show(connector, awaitStart(path + "/status", isNew));
+        // New settings do not resume a connector that an operator has paused or stopped.
+        if (Set.of(RUNNING, "PAUSED", "STOPPED").contains(state)) {
+            return SUCCESS;
         }
-        return result;
+        err.println("For details, run: bin/barnabas log connect");
+        return FAILURE;
     }
 
     /**
@@ -180,21 +183,22 @@ public final class ConnectorCommand extends BaseCommand {
     }
 
     private int showAll() throws IOException {
-        rest.get("/connectors?expand=status")
-                .properties()
-                .forEach(connector ->
-                        show(connector.getKey(), connector.getValue().path("status")));
-        return SUCCESS;
+        boolean failed = false;
+        for (var connector : rest.get("/connectors?expand=status").properties()) {
+            failed |= show(connector.getKey(), connector.getValue().path("status"))
+                    .equals(FAILED);
+        }
+        return failed ? PROBLEMS : SUCCESS;
     }
 
-    /** Prints the state, and the reason of a failure. */
-    private int show(String connector, JsonNode status) {
+    /** Prints the state, and the reason of a failure. Returns the state. */
+    private String show(String connector, JsonNode status) {
         String state = state(status);
         out.println(connector + " is [" + state + "]");
         if (state.equals(FAILED)) {
             err.println("    " + reason(status));
         }
-        return state.equals(FAILED) ? FAILURE : SUCCESS;
+        return state;
     }
 
     /** The state of the connector, or of the first task in another state. */

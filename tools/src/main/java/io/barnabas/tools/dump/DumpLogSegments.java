@@ -45,12 +45,13 @@ public final class DumpLogSegments extends Tool {
     @Override
     public Integer call() throws IOException {
         options.check();
+        boolean complete = true;
         for (String file : options.files.split(",")) {
-            dump(file);
+            complete &= dump(file);
         }
         text.flush();
         findings.print(err);
-        return SUCCESS;
+        return complete ? SUCCESS : FAILURE;
     }
 
     @Override
@@ -103,14 +104,17 @@ public final class DumpLogSegments extends Tool {
         return null;
     }
 
-    private void dump(String argument) throws IOException {
+    /** Returns false if it has skipped the file. */
+    private boolean dump(String argument) throws IOException {
         SegmentFiles files = new SegmentFiles(path(argument));
         text.ascii("Dumping ").text(files.shown()).line();
         switch (files.suffix()) {
             case ".log", ".checkpoint" -> dumpLog(files);
             case ".index" -> indexes().dumpOffsets(files, options.maxMessageSize);
             case ".timeindex" -> indexes().dumpTimes(files);
-            case ".snapshot" -> new SmallFiles(text).dumpProducerSnapshot(files.path(), err);
+            case ".snapshot" -> {
+                return new SmallFiles(text).dumpProducerSnapshot(files.path(), err);
+            }
             case ".txnindex" -> new SmallFiles(text).dumpTransactionIndex(files);
             default -> {
                 if (files.name().equals(LEADER_EPOCHS)) {
@@ -118,9 +122,11 @@ public final class DumpLogSegments extends Tool {
                 } else {
                     text.flush();
                     err.println("Ignoring unknown file " + files.shown());
+                    return false;
                 }
             }
         }
+        return true;
     }
 
     private static Path path(String argument) {

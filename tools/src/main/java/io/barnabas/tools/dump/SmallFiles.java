@@ -64,19 +64,20 @@ final class SmallFiles {
     }
 
     /** The producers whose sequences a broker keeps (KIP-98). */
-    void dumpProducerSnapshot(Path path, PrintStream err) throws IOException {
+    boolean dumpProducerSnapshot(Path path, PrintStream err) throws IOException {
         byte[] content = Files.readAllBytes(path);
         ByteBuffer bytes = ByteBuffer.wrap(content);
         String damage = damage(bytes);
         if (damage != null) {
             text.flush();
             err.println(damage);
-            return;
+            return false;
         }
         int entries = bytes.getInt(SNAPSHOT_CRC_FROM);
         for (int i = 0; i < entries; i++) {
             append(bytes.slice(SNAPSHOT_HEADER_SIZE + i * SNAPSHOT_ENTRY_SIZE, SNAPSHOT_ENTRY_SIZE));
         }
+        return true;
     }
 
     /** Returns Apache's message about damaged contents, or null. */

@@ -37,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -53,9 +54,6 @@ import picocli.CommandLine.Mixin;
             "kafka-encryption.sh --bootstrap-server localhost:9092 --status"
         })
 public final class EncryptionCommand extends AdminTool {
-    /** The exit code for a change that some replicas have not finished. */
-    private static final int INCOMPLETE = 2;
-
     private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
 
     /** The description of a topic has all its settings, which take a few kB. */
@@ -90,8 +88,7 @@ public final class EncryptionCommand extends AdminTool {
             EncryptionSurvey survey = EncryptionSurvey.take(admin, options.topics);
             int broker = survey.anyOfOurs().id();
             if (options.status) {
-                status(admin, survey);
-                return SUCCESS;
+                return status(admin, survey);
             } else if (options.backup != null) {
                 return verify(survey, Path.of(options.backup));
             } else if (options.rotate) {
@@ -123,7 +120,7 @@ public final class EncryptionCommand extends AdminTool {
                 "If you lose this file, you lose all encrypted records. Keep a copy, apart from the backups of the disks.");
     }
 
-    private void status(Admin admin, EncryptionSurvey survey) throws ExecutionException, InterruptedException {
+    private int status(Admin admin, EncryptionSurvey survey) throws ExecutionException, InterruptedException {
         Map<String, Boolean> wanted = new HashMap<>();
         survey.replicas().stream()
                 .filter(each -> each.log() != null)
@@ -136,7 +133,11 @@ public final class EncryptionCommand extends AdminTool {
                 .toList();
         wanted.putAll(ownSettings(admin, survey.anyOfOurs().id(), unreported));
         boolean byDefault = survey.anyOfOurs().response().encryptsByDefault();
-        report.status(survey, topic -> wanted.getOrDefault(topic, byDefault), !options.topics.isEmpty());
+        Predicate<String> encrypted = topic -> wanted.getOrDefault(topic, byDefault);
+        report.status(survey, encrypted, !options.topics.isEmpty());
+        List<String> problems = RemainingWork.problems(survey, encrypted).sentences();
+        report.sentences("Problems", problems);
+        return problems.isEmpty() ? SUCCESS : PROBLEMS;
     }
 
     private int verify(EncryptionSurvey survey, Path backup) throws IOException {
@@ -229,12 +230,13 @@ public final class EncryptionCommand extends AdminTool {
             hint(added == null ? null : "the new key stays in the file. To finish, run --rotate without --key-file.");
             return FAILURE;
         }
-        return follow(
+        int exitCode = follow(
                 admin,
                 survey -> RemainingWork.ofOldKeys(survey, newest, failures, added),
                 "No broker needs an older master key. You can remove it from the brokers. Old copies of the disks"
                         + " still need it, and stay readable while it exists.",
                 "Keep the old master key: these brokers may still need it. To finish, run --rotate without --key-file.");
+        return options.noWait && !failures.isEmpty() ? PROBLEMS : exitCode;
     }
 
     private int follow(Admin admin, Function<EncryptionSurvey, RemainingWork> goal, String reached, String missed)
@@ -272,7 +274,7 @@ public final class EncryptionCommand extends AdminTool {
         report.sentences("Left", remaining.sentences());
         out.println();
         out.println(missed);
-        return INCOMPLETE;
+        return PROBLEMS;
     }
 
     /** Returns the settings of those topics that do not follow the default. */

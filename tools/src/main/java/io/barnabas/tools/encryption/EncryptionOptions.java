@@ -18,7 +18,10 @@ final class EncryptionOptions {
             description = "Create a file with a new master key. It needs no cluster.")
     String newKeyFile;
 
-    @Option(names = "--status", description = "Print the default, the master keys, and how the replicas are stored.")
+    @Option(
+            names = "--status",
+            description =
+                    "Print the default, the master keys, and how the replicas are stored. The exit code is 2 if it lists problems.")
     boolean status;
 
     @Option(names = "--enable", description = "Encrypt the records, the existing ones too, and show the progress.")

@@ -65,7 +65,6 @@ final class EncryptionReport extends Report {
         } else {
             topics(survey, encrypted);
         }
-        sentences("Problems", RemainingWork.problems(survey, encrypted).sentences());
     }
 
     private void topics(EncryptionSurvey survey, Predicate<String> encrypted) {

@@ -1,6 +1,5 @@
 package io.barnabas.tools.groups;
 
-import io.barnabas.cli.UsageException;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
@@ -19,8 +18,7 @@ import picocli.CommandLine.Mixin;
 
 /**
  * {@code kafka-consumer-groups.sh}: lists, describes and deletes groups and moves them to other offsets. As in Apache's
- * command, a failed request is reported on standard output and the exit status is 0. Most mistakes on the command line
- * give 1.
+ * command, a failed request is reported on standard output.
  */
 @Command(
         name = "kafka-consumer-groups.sh",
@@ -56,8 +54,7 @@ public final class ConsumerGroupCommand extends GroupTool {
     public Integer call() throws InterruptedException {
         options.check(given());
         if (options.regex != null) {
-            validate(options.regex);
-            return SUCCESS;
+            return validate(options.regex);
         }
         try (Admin admin = options.connection.connect(options.timeoutMs, DEFAULT_TIMEOUT_MS)) {
             Cluster cluster = new Cluster(admin);
@@ -66,26 +63,13 @@ public final class ConsumerGroupCommand extends GroupTool {
             } else if (options.describe) {
                 describe(cluster);
             } else if (options.delete) {
-                delete(cluster, groups(admin));
+                return delete(cluster, groups(admin));
             } else if (options.reset) {
-                reset(cluster, groups(admin));
+                return reset(cluster, groups(admin));
             } else {
-                deleteOffsets(cluster);
+                return deleteOffsets(cluster);
             }
         }
-        return SUCCESS;
-    }
-
-    /** Apache's command reads most values after its checks, and treats a bad or repeated one like a failed request. */
-    @Override
-    protected int exitCodeAfter(UsageException mistake) {
-        boolean aboutValue = mistake.getMessage().matches("(Cannot parse argument|Found multiple arguments) .*");
-        boolean checkedEarly = options.describe && mistake.getMessage().contains("option state");
-        if (!aboutValue || checkedEarly) {
-            return FAILURE;
-        }
-        // With the exit code 0, scripts notice the failure only by this line.
-        out.println(FAILED + mistake.getMessage());
         return SUCCESS;
     }
 
@@ -95,7 +79,7 @@ public final class ConsumerGroupCommand extends GroupTool {
     }
 
     /** Uses the broker's check, which also refuses expressions that are too large. */
-    private void validate(String regex) {
+    private int validate(String regex) {
         String verdict = "valid.";
         try {
             var unused = new TopicPattern(regex);
@@ -103,6 +87,7 @@ public final class ConsumerGroupCommand extends GroupTool {
             verdict = "invalid" + e.getMessage().substring(e.getMessage().indexOf(':'));
         }
         out.println("The regular expression `" + regex + "` is " + verdict);
+        return verdict.equals("valid.") ? SUCCESS : FAILURE;
     }
 
     private Collection<String> groups(Admin admin) throws InterruptedException {
@@ -117,7 +102,7 @@ public final class ConsumerGroupCommand extends GroupTool {
                 .forEach(this::hint);
     }
 
-    private void delete(Cluster cluster, Collection<String> groups) throws InterruptedException {
+    private int delete(Cluster cluster, Collection<String> groups) throws InterruptedException {
         Map<String, Throwable> failed = new GroupDeleter(cluster, out).delete(groups);
         out.flush();
         List<String> busy = new ArrayList<>();
@@ -148,9 +133,10 @@ public final class ConsumerGroupCommand extends GroupTool {
                 hint(ConnectedMembers.hint(group));
             }
         }
+        return failed.isEmpty() ? SUCCESS : FAILURE;
     }
 
-    private void deleteOffsets(Cluster cluster) throws InterruptedException {
+    private int deleteOffsets(Cluster cluster) throws InterruptedException {
         String group = options.scope.groups.get(0);
         Throwable failure = new GroupDeleter(cluster, out).deleteOffsets(group, options.scope.topics);
         out.flush();
@@ -166,9 +152,10 @@ public final class ConsumerGroupCommand extends GroupTool {
         } else if (failure != null) {
             hint(reason(failure));
         }
+        return failure == null ? SUCCESS : FAILURE;
     }
 
-    private void reset(Cluster cluster, Collection<String> groups) throws InterruptedException {
+    private int reset(Cluster cluster, Collection<String> groups) throws InterruptedException {
         OffsetResetter resetter = new OffsetResetter(cluster, options, out);
         Map<String, Map<TopicPartition, Long>> plans = resetter.reset(groups);
         if (!options.target.dryRun && !options.target.execute) {
@@ -184,6 +171,7 @@ public final class ConsumerGroupCommand extends GroupTool {
         }
         out.flush();
         resetter.hints().forEach(this::hint);
+        return resetter.hasFailed() ? FAILURE : SUCCESS;
     }
 
     /** Prints everything on one line without a line break, as Apache Kafka 3.9.1 does. */

@@ -65,10 +65,12 @@ final class GroupDeleter {
         return failed;
     }
 
-    /** Deletes offsets. Returns the failure of the whole request, or null. */
+    /** Deletes offsets. Returns the failure of the request or of a topic, or null if all were deleted. */
     Throwable deleteOffsets(String group, List<String> topics) throws InterruptedException {
         Map<TopicPartition, String> outcomes = new HashMap<>();
-        Set<TopicPartition> partitions = partitions(topics, outcomes);
+        Map<TopicPartition, Throwable> undescribed = new TreeMap<>();
+        Set<TopicPartition> partitions = partitions(topics, undescribed);
+        undescribed.forEach((topic, cause) -> outcomes.put(topic, GroupCommandException.text(cause, "describeTopics")));
         DeleteConsumerGroupOffsetsResult result = cluster.admin().deleteConsumerGroupOffsets(group, partitions);
         Throwable failure = null;
         try {
@@ -86,11 +88,13 @@ final class GroupDeleter {
         }
         printOutcome(group, topics, failure);
         printOutcomes(outcomes);
-        return failure;
+        return failure != null
+                ? failure
+                : undescribed.values().stream().findFirst().orElse(null);
     }
 
-    /** Returns the selected partitions. A topic that cannot be described gets its entry in {@code outcomes} at once. */
-    private Set<TopicPartition> partitions(List<String> topics, Map<TopicPartition, String> outcomes)
+    /** Returns the selected partitions. A topic that cannot be described gets an entry in {@code undescribed}. */
+    private Set<TopicPartition> partitions(List<String> topics, Map<TopicPartition, Throwable> undescribed)
             throws InterruptedException {
         Set<TopicPartition> partitions = new HashSet<>();
         Set<String> whole = new HashSet<>();
@@ -108,9 +112,7 @@ final class GroupDeleter {
                     partitions.add(new TopicPartition(each.getKey(), partition.partition()));
                 }
             } catch (ExecutionException e) {
-                outcomes.put(
-                        new TopicPartition(each.getKey(), NO_PARTITION),
-                        GroupCommandException.text(e.getCause(), "describeTopics"));
+                undescribed.put(new TopicPartition(each.getKey(), NO_PARTITION), e.getCause());
             }
         }
         return partitions;

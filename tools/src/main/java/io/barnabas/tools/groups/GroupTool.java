@@ -1,6 +1,7 @@
 package io.barnabas.tools.groups;
 
 import io.barnabas.cli.Syntax;
+import io.barnabas.clients.errors.ClientExceptions;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.Tool;
@@ -13,8 +14,8 @@ abstract class GroupTool extends Tool {
     }
 
     /**
-     * The start of the line on standard output by which scripts notice a failed request, because Apache's command then exits with
-     * 0. Null to report it only on standard error and exit with 1.
+     * The start of the line on standard output by which scripts for Apache's command notice a failed request, because that command
+     * then exits with 0. Null to report the failure only on standard error.
      */
     abstract String failurePrefix();
 
@@ -34,12 +35,17 @@ abstract class GroupTool extends Tool {
             out.flush();
         }
         err.println(prefix == null ? failure.getMessage() : failure.kafkaText());
+        if (failure.getMessage().equals(GroupLister.NO_BROKERS)
+                && failure.getCause() instanceof ApiException refusal
+                && ClientExceptions.isAuthentication(refusal)) {
+            err.println("Caused by: " + kafkaText(refusal));
+        }
         if (failure.hint() != null) {
             hint(failure.hint());
         } else if (failure.getCause() != null) {
             hint(reason(failure.getCause()));
         }
-        return prefix == null ? FAILURE : SUCCESS;
+        return FAILURE;
     }
 
     /** Prefers the cause that prevented a response, because it says more than the time-out. */

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-groups.sh} (KIP-1043): lists the groups of all types, as Apache Kafka 4.4 does. A failure gives the exit code 1. */
+/** {@code kafka-groups.sh} (KIP-1043): lists the groups of all types, as Apache Kafka 4.4 does. */
 @Command(
         name = "kafka-groups.sh",
         description = "Lists the groups of all types: classic groups, consumer groups and share groups.",

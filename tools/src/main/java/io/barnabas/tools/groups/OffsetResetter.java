@@ -21,6 +21,7 @@ final class OffsetResetter {
     private final PrintStream out;
     private final Set<String> hints = new LinkedHashSet<>();
     private final Set<GroupType> types = new HashSet<>();
+    private boolean failed;
 
     OffsetResetter(Cluster cluster, ConsumerGroupCommandOptions options, PrintStream out) {
         this.cluster = cluster;
@@ -32,6 +33,11 @@ final class OffsetResetter {
     /** Hints for the user in addition to the printed offsets. */
     Collection<String> hints() {
         return hints;
+    }
+
+    /** Whether a group could not be reset. */
+    boolean hasFailed() {
+        return failed || planner.hasFailed();
     }
 
     /** Whether all groups of the reset have the type Consumer. */
@@ -49,7 +55,7 @@ final class OffsetResetter {
             cluster.throwIfShareGroup(description);
             types.add(description.type());
             if (description.state() == ConsumerGroupState.EMPTY || description.state() == ConsumerGroupState.DEAD) {
-                Map<TopicPartition, Long> plan = planner.plan(group);
+                Map<TopicPartition, Long> plan = planner.plan(group, description.state() != ConsumerGroupState.DEAD);
                 if (execute) {
                     cluster.commit(group, plan);
                 }
@@ -62,6 +68,7 @@ final class OffsetResetter {
                     hints.add(busy);
                 }
                 plans.put(group, Map.of());
+                failed = true;
             }
         }
         return plans;

@@ -34,6 +34,7 @@ final class ResetPlanner {
     private final ResetOptions options;
     private final PrintStream out;
     private final Consumer<String> hints;
+    private boolean failed;
 
     ResetPlanner(
             Cluster cluster,
@@ -51,8 +52,17 @@ final class ResetPlanner {
     }
 
     /** The new offsets, sorted by partition. */
-    Map<TopicPartition, Long> plan(String group) throws InterruptedException {
+    Map<TopicPartition, Long> plan(String group, boolean exists) throws InterruptedException {
+        if (!exists && scope.allTopics && options.fromFile == null && options.execute) {
+            hints.accept("there is no group '" + group + "', so --all-topics has found nothing to reset.");
+            failed = true;
+        }
         return plan(group, partitions(group));
+    }
+
+    /** Whether a group has got no plan, because it does not exist or the file does not name it. */
+    boolean hasFailed() {
+        return failed;
     }
 
     private Collection<TopicPartition> partitions(String group) throws InterruptedException {
@@ -239,6 +249,7 @@ final class ResetPlanner {
                     groups.size() == 1
                             ? "each line of " + file + " is topic,partition,offset or group,topic,partition,offset."
                             : "for several groups each line of " + file + " is group,topic,partition,offset.");
+            failed = true;
             return Map.of();
         }
         cluster.throwIfMissing(wanted.keySet());

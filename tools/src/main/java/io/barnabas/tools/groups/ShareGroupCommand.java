@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 
 /**
  * {@code kafka-share-groups.sh} (KIP-932): lists, describes and deletes share groups and moves them to other offsets. As in Apache
- * Kafka 4.4, a failed request is reported on standard output with the exit code 0. Our own {@code --export-offsets} exits with 1.
+ * Kafka 4.4, a failed request is reported on standard output, except by our own {@code --export-offsets}.
  */
 @Command(
         name = "kafka-share-groups.sh",
@@ -64,13 +64,13 @@ public final class ShareGroupCommand extends GroupTool {
             if (options.list) {
                 shares.list(options.state);
             } else if (options.describe) {
-                shares.describe(groups, options);
+                describe(new Cluster(admin), shares, groups);
             } else if (options.delete) {
-                delete(admin, groups);
+                return delete(admin, groups);
             } else if (options.reset) {
-                reset(new Cluster(admin), shares, groups.get(0));
+                return reset(new Cluster(admin), shares, groups.get(0));
             } else if (options.deleteOffsets) {
-                deleteOffsets(admin, shares, groups.get(0));
+                return deleteOffsets(admin, shares, groups.get(0));
             } else {
                 export(new Cluster(admin), shares, groups.get(0));
             }
@@ -92,7 +92,27 @@ public final class ShareGroupCommand extends GroupTool {
         }
     }
 
-    private void reset(Cluster cluster, ShareGroups shares, String group) throws InterruptedException {
+    /** As for consumer groups, the report that a group does not exist is no failure. */
+    private void describe(Cluster cluster, ShareGroups shares, List<String> groups) throws InterruptedException {
+        for (var asked : new TreeMap<>(cluster.admin().describeShareGroups(groups)).entrySet()) {
+            try {
+                shares.describe(asked.getValue(), options);
+            } catch (GroupCommandException e) {
+                if (GroupCommandException.error(e.getCause()) != Errors.GROUP_ID_NOT_FOUND
+                        || isConsumerGroup(cluster, asked.getKey())) {
+                    throw e;
+                }
+                failed(e);
+            }
+        }
+    }
+
+    private static boolean isConsumerGroup(Cluster cluster, String group) throws InterruptedException {
+        var other = ShareGroups.get(cluster.requestDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);
+        return other.state() != ConsumerGroupState.DEAD;
+    }
+
+    private int reset(Cluster cluster, ShareGroups shares, String group) throws InterruptedException {
         Optional<ConsumerGroupDescription> found = shares.find(group, Errors.GROUP_ID_NOT_FOUND);
         found.ifPresent(ShareGroupCommand::requireEmpty);
         if (found.isEmpty()) {
@@ -105,8 +125,8 @@ public final class ShareGroupCommand extends GroupTool {
                             partition, offset.startOffset() < 0 ? null : new OffsetAndMetadata(offset.startOffset())));
             return offsets;
         };
-        Map<TopicPartition, Long> plan =
-                new ResetPlanner(cluster, current, options.scope, options.target, out, this::hint).plan(group);
+        ResetPlanner planner = new ResetPlanner(cluster, current, options.scope, options.target, out, this::hint);
+        Map<TopicPartition, Long> plan = planner.plan(group, found.isPresent());
         if (options.target.toCurrent) {
             // The planner takes the end of the log for these, which would skip the backlog of a group that starts
             // earlier.
@@ -121,12 +141,12 @@ public final class ShareGroupCommand extends GroupTool {
         }
         Map<String, Map<TopicPartition, Long>> plans = Map.of(group, plan);
         out.println(options.target.export ? ResetPlanFile.write(plans, true) : GroupTables.ofPlans(plans));
+        return planner.hasFailed() ? FAILURE : SUCCESS;
     }
 
     /** Refuses a group id that a consumer group uses, also in a dry run. Brokers report such a group like an unknown share group. */
     private void checkNewGroup(Cluster cluster, String group) throws InterruptedException {
-        var other = ShareGroups.get(cluster.requestDescriptions(List.of(group)).get(group), Cluster.DESCRIBE_CALL);
-        if (other.state() != ConsumerGroupState.DEAD) {
+        if (isConsumerGroup(cluster, group)) {
             throw GroupCommandException.ofCall(
                     Errors.GROUP_ID_NOT_FOUND.exception("Group " + group + " is not a share group."),
                     ALTER_CALL,
@@ -135,9 +155,10 @@ public final class ShareGroupCommand extends GroupTool {
         err.println("WARN: There is no share group '" + group + "'. Storing offsets for it creates it.");
     }
 
-    private void deleteOffsets(Admin admin, ShareGroups shares, String group) throws InterruptedException {
+    private int deleteOffsets(Admin admin, ShareGroups shares, String group) throws InterruptedException {
         requireEmpty(shares.description(group));
         Map<String, String> outcomes = new TreeMap<>();
+        int exitCode = SUCCESS;
         for (var each :
                 admin.deleteShareGroupOffsets(group, options.scope.topics).entrySet()) {
             try {
@@ -145,15 +166,17 @@ public final class ShareGroupCommand extends GroupTool {
                 outcomes.put(each.getKey(), "Successful");
             } catch (ExecutionException e) {
                 outcomes.put(each.getKey(), "Error: " + GroupCommandException.text(e.getCause(), DELETE_OFFSETS_CALL));
+                exitCode = FAILURE;
             }
         }
         out.println(new Table<>(outcomes.keySet())
                 .growing("TOPIC", Table.WIDTH, topic -> topic)
                 .fixed("STATUS", 0, outcomes::get));
+        return exitCode;
     }
 
     /** Describes each group first, because DeleteGroups would also delete a group of another type. */
-    private void delete(Admin admin, List<String> groups) throws InterruptedException {
+    private int delete(Admin admin, List<String> groups) throws InterruptedException {
         Map<String, String> failed = new TreeMap<>();
         List<String> deleted = new ArrayList<>();
         List<String> hints = new ArrayList<>();
@@ -176,7 +199,7 @@ public final class ShareGroupCommand extends GroupTool {
         }
         if (failed.isEmpty()) {
             out.println("Deletion of requested share groups (" + String.join(", ", deleted) + ") was successful.");
-            return;
+            return SUCCESS;
         }
         out.println("\nError: Deletion of some share groups failed:");
         failed.forEach(
@@ -186,6 +209,7 @@ public final class ShareGroupCommand extends GroupTool {
         }
         out.flush();
         hints.forEach(this::hint);
+        return FAILURE;
     }
 
     private void export(Cluster cluster, ShareGroups shares, String group) throws InterruptedException {

@@ -12,7 +12,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -116,21 +115,20 @@ final class ShareGroups {
         return GroupCommandException.ofCall(cause, call, hint);
     }
 
-    void describe(Collection<String> groups, ShareGroupCommandOptions options) throws InterruptedException {
-        for (var asked : new TreeMap<>(admin.describeShareGroups(groups)).values()) {
-            ConsumerGroupDescription group = get(asked, DESCRIBE_CALL);
-            if (!options.members && options.state == null) {
-                printOffsets(group.groupId(), options.verbose);
-                continue;
-            }
-            if (group.members().isEmpty()) {
-                err.println("\nShare group '" + group.groupId() + "' has no active members.");
-            }
-            if (options.state != null) {
-                printState(group, options.verbose);
-            } else if (!group.members().isEmpty()) {
-                printMembers(group, options.verbose);
-            }
+    void describe(CompletableFuture<ConsumerGroupDescription> asked, ShareGroupCommandOptions options)
+            throws InterruptedException {
+        ConsumerGroupDescription group = get(asked, DESCRIBE_CALL);
+        if (!options.members && options.state == null) {
+            printOffsets(group.groupId(), options.verbose);
+            return;
+        }
+        if (group.members().isEmpty()) {
+            err.println("\nShare group '" + group.groupId() + "' has no active members.");
+        }
+        if (options.state != null) {
+            printState(group, options.verbose);
+        } else if (!group.members().isEmpty()) {
+            printMembers(group, options.verbose);
         }
     }
 

@@ -162,7 +162,7 @@ public final class JmxTool extends Tool {
                     out.flush();
                 }
                 if (oneTime || intervalMs < 0) {
-                    return SUCCESS;
+                    return values.size() == columns ? SUCCESS : FAILURE;
                 }
                 Sleep.unlessInterrupted(intervalMs);
                 values = query.read();

@@ -55,7 +55,7 @@ public final class ReassignPartitionsCommand extends AdminTool {
                 Reassignment.Limits limits = new Reassignment.Limits(options.throttle, options.folderThrottle);
                 reassignment.execute(plan(), options.additional, limits, options.timeoutMs);
             } else if (options.verify) {
-                reassignment.verify(plan(), options.preserveThrottles);
+                return reassignment.verify(plan(), options.preserveThrottles) ? SUCCESS : FAILURE;
             } else if (options.cancel) {
                 reassignment.cancel(plan(), options.preserveThrottles, options.timeoutMs);
             } else {

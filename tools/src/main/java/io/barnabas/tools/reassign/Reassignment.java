@@ -33,6 +33,7 @@ final class Reassignment {
     private static final String FAILED = "org.apache.kafka.server.common.AdminCommandFailedException";
     private static final String VERIFY_PERIODICALLY = "Warning: You must run --verify periodically, until the "
             + "reassignment completes, to ensure the throttle is removed.";
+    private static final long SETTLE_MS = 1000;
 
     private final Admin admin;
     private final PrintStream out;
@@ -195,40 +196,53 @@ final class Reassignment {
         return joined.toString();
     }
 
-    void verify(ReassignmentFile file, boolean preserveThrottles) throws ExecutionException, InterruptedException {
-        boolean moving = verifyPartitions(file.moves());
-        boolean movingFolders = file.folders().isEmpty() ? verifyNoFolders() : folderMoves.verify(file.folders());
-        if (!moving && !movingFolders && !preserveThrottles) {
+    /** Prints the state of each move. Returns false if one has ended somewhere else than the file says. */
+    boolean verify(ReassignmentFile file, boolean preserveThrottles) throws ExecutionException, InterruptedException {
+        MoveStates states = states(file);
+        if (states.hasMissed()) {
+            // The brokers learn of the end of a move a moment after the controller, and a script must not fail for
+            // that.
+            Thread.sleep(SETTLE_MS);
+            states = states(file);
+        }
+        out.println("Status of partition reassignment:");
+        states.lines().forEach(out::println);
+        if (!states.isMoving() && !preserveThrottles) {
             throttles.clear(file.moves());
         }
+        return !states.hasMissed();
     }
 
-    private boolean verifyNoFolders() {
-        out.println();
-        return false;
-    }
-
-    private boolean verifyPartitions(List<ReassignmentFile.Move> moves)
-            throws ExecutionException, InterruptedException {
+    private MoveStates states(ReassignmentFile file) throws ExecutionException, InterruptedException {
         Map<TopicPartition, PartitionReassignment> underWay = underWay();
+        Map<TopicPartition, ReassignmentFile.Move> moves = new TreeMap<>();
         Set<String> topics = new HashSet<>();
-        for (ReassignmentFile.Move move : moves) {
+        for (ReassignmentFile.Move move : file.moves()) {
+            moves.put(move.partition(), move);
             if (!underWay.containsKey(move.partition())) {
                 topics.add(move.partition().topic());
             }
         }
         Map<String, TopicDescription> descriptions = existing(topics);
-        Map<TopicPartition, String> states = new TreeMap<>();
-        for (ReassignmentFile.Move move : moves) {
-            states.put(
-                    move.partition(),
-                    underWay.containsKey(move.partition())
-                            ? "Reassignment of partition " + move.partition() + " is still in progress."
-                            : settled(move, descriptions.get(move.partition().topic())));
+        List<String> lines = new ArrayList<>();
+        boolean missed = false;
+        for (ReassignmentFile.Move move : moves.values()) {
+            TopicPartition partition = move.partition();
+            List<Integer> current = replicas(partition, descriptions.get(partition.topic()));
+            if (underWay.containsKey(partition)) {
+                lines.add("Reassignment of partition " + partition + " is still in progress.");
+            } else if (current.equals(move.replicas())) {
+                lines.add("Reassignment of partition " + partition + " is completed.");
+            } else {
+                missed = true;
+                lines.add("There is no active reassignment of partition " + partition + ", but replica set is "
+                        + Assignments.joined(current) + " rather than " + Assignments.joined(move.replicas()) + ".");
+            }
         }
-        out.println("Status of partition reassignment:");
-        states.values().forEach(out::println);
-        return !underWay.isEmpty();
+        MoveStates folders = folderMoves.states(file.folders(), underWay.keySet());
+        // Without such moves, this is an empty line, as in Apache's command.
+        lines.add(String.join("\n", folders.lines()));
+        return new MoveStates(lines, !underWay.isEmpty() || folders.isMoving(), missed || folders.hasMissed());
     }
 
     private Map<String, TopicDescription> existing(Set<String> topics) throws ExecutionException, InterruptedException {
@@ -248,15 +262,11 @@ final class Reassignment {
         return found;
     }
 
-    private static String settled(ReassignmentFile.Move move, TopicDescription topic) {
-        int number = move.partition().partition();
+    /** Returns no replicas for a partition that does not exist. */
+    private static List<Integer> replicas(TopicPartition partition, TopicDescription topic) {
+        int number = partition.partition();
         boolean there = topic != null && number < topic.partitions().size();
-        List<Integer> current =
-                there ? Assignments.ids(topic.partitions().get(number).replicas()) : List.of();
-        return current.equals(move.replicas())
-                ? "Reassignment of partition " + move.partition() + " is completed."
-                : "There is no active reassignment of partition " + move.partition() + ", but replica set is "
-                        + Assignments.joined(current) + " rather than " + Assignments.joined(move.replicas()) + ".";
+        return there ? Assignments.ids(topic.partitions().get(number).replicas()) : List.of();
     }
 
     void cancel(ReassignmentFile file, boolean preserveThrottles, long timeoutMs)

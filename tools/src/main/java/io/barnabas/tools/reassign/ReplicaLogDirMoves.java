@@ -4,15 +4,19 @@ import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.ReplicaLogDirInfo;
 import io.barnabas.clients.admin.TopicPartitionReplica;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.CommandFailure;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.ToolException;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -48,17 +52,23 @@ final class ReplicaLogDirMoves {
         return places;
     }
 
-    /** Prints the progress of replicas that move between directories. Returns whether any is still moving. */
-    boolean verify(Map<TopicPartitionReplica, String> folders) throws ExecutionException, InterruptedException {
+    /** @param underWay the partitions that move between brokers, whose new replicas may have no directory yet */
+    MoveStates states(Map<TopicPartitionReplica, String> folders, Set<TopicPartition> underWay)
+            throws ExecutionException, InterruptedException {
         boolean moving = false;
-        StringJoiner lines = new StringJoiner("\n");
+        boolean missed = false;
+        List<String> lines = new ArrayList<>();
         for (Map.Entry<TopicPartitionReplica, ReplicaLogDirInfo> each :
                 places(folders).entrySet()) {
-            lines.add(state(each.getKey(), each.getValue(), folders.get(each.getKey())));
-            moving |= each.getValue().futureReplicaLogDir() != null;
+            TopicPartitionReplica replica = each.getKey();
+            String future = each.getValue().futureReplicaLogDir();
+            lines.add(state(replica, each.getValue(), folders.get(replica)));
+            moving |= future != null;
+            missed |= !folders.get(replica)
+                            .equals(future != null ? future : each.getValue().currentReplicaLogDir())
+                    && !underWay.contains(new TopicPartition(replica.topic(), replica.partition()));
         }
-        out.println(lines);
-        return moving;
+        return new MoveStates(lines, moving, missed);
     }
 
     private static String state(TopicPartitionReplica replica, ReplicaLogDirInfo place, String wanted) {

@@ -42,7 +42,6 @@ import picocli.CommandLine.Option;
             "kafka-rolling-restart.sh --bootstrap-server localhost:9092 --status"
         })
 public class RollingRestartCommand extends AdminTool {
-    private static final int UNFINISHED = 2;
     private static final long CLEAN_UP_S = 30;
 
     @Heading("Actions (choose one)")
@@ -163,7 +162,7 @@ public class RollingRestartCommand extends AdminTool {
         RestartReport report = ports.describe(List.of());
         if (status) {
             out.println(report.rollingRestartText());
-            return report.leaseStatus() == RollingRestartLease.Status.NONE ? SUCCESS : UNFINISHED;
+            return report.leaseStatus() == RollingRestartLease.Status.NONE ? SUCCESS : PROBLEMS;
         }
         Lease.throwIfHeld(report, force);
         boolean continues = resume || abort;

@@ -115,6 +115,10 @@ final class StatusReport extends Report {
         sentences("Problems", List.copyOf(problems));
     }
 
+    boolean hasProblems() {
+        return !problems.isEmpty();
+    }
+
     private void addFailure(int broker, Throwable failure) {
         if (failure instanceof ApiException api && api.error() == Errors.CLUSTER_AUTHORIZATION_FAILED) {
             throw new TerseException("--status needs Describe on the cluster.", Hints.of(api.error()));

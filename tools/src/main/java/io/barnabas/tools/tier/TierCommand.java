@@ -50,9 +50,6 @@ import picocli.CommandLine.Mixin;
             "kafka-tier.sh --bootstrap-server localhost:9092 --broker-config server.properties --rebuild --execute"
         })
 public final class TierCommand extends AdminTool {
-    /** The exit code if the command has done its work, and has found problems. */
-    private static final int PROBLEMS = 2;
-
     @Mixin
     final TierOptions options = new TierOptions();
 
@@ -74,8 +71,7 @@ public final class TierCommand extends AdminTool {
             boolean areNamed = !options.topics.isEmpty();
             List<TopicDescription> topics = areNamed ? describeTopics(admin, options.topics) : tieredTopics(admin);
             if (options.status) {
-                printStatus(admin, settings, topics, areNamed);
-                return SUCCESS;
+                return printStatus(admin, settings, topics, areNamed);
             }
             Set<Uuid> ids = namedId != null
                     ? Set.of(namedId)
@@ -84,7 +80,7 @@ public final class TierCommand extends AdminTool {
         }
     }
 
-    private void printStatus(
+    private int printStatus(
             Admin admin, Map<String, String> settings, List<TopicDescription> topics, boolean areNamed) {
         List<TopicDescription> shown = new ArrayList<>(topics);
         if (areNamed) {
@@ -95,7 +91,9 @@ public final class TierCommand extends AdminTool {
                     .forEach(name ->
                             out.println("The topic " + name + " is not tiered: it lacks remote.storage.enable=true."));
         }
-        new StatusReport(out, admin, settings).print(shown, options.topics);
+        StatusReport report = new StatusReport(out, admin, settings);
+        report.print(shown, options.topics);
+        return report.hasProblems() ? PROBLEMS : SUCCESS;
     }
 
     private KafkaConfig brokerConfig() {

@@ -15,7 +15,8 @@ final class TierOptions {
     @Heading("Actions")
     @Option(
             names = "--status",
-            description = "Show what each tiered topic has locally and remotely. It works with any store.")
+            description =
+                    "Show what each tiered topic has locally and remotely. It works with any store. The exit code is 2 if it lists problems.")
     boolean status;
 
     @Option(

@@ -73,6 +73,18 @@ class AclCommandTest {
         }
     }
 
+    @Test
+    void shouldFailARemovalThatNobodyHasConfirmed() throws Exception {
+        try (TestingServer zookeeper = new TestingServer()) {
+            run(zookeeper, 0, "--add --topic orders --operation Read --allow-principal User:bob");
+
+            String removed = run(zookeeper, 1, "--remove --topic orders");
+
+            assertTrue(removed.contains("--force removes them"), removed);
+            assertTrue(run(zookeeper, 0, "--list").contains("User:bob"));
+        }
+    }
+
     /** Returns all that the command prints. */
     private static String run(TestingServer zookeeper, int expectedExit, String options) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -38,13 +38,16 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Timeout(30)
 class BalanceCommandTest {
@@ -157,7 +160,7 @@ class BalanceCommandTest {
                 .setWaiting(List.of("Broker 2 is down."))
                 .setNotes(List.of("A volume stays full.")));
 
-        assertEquals(0, run("--status"));
+        assertEquals(2, run("--status"));
 
         assertEquals(
                 """
@@ -181,6 +184,33 @@ class BalanceCommandTest {
                   A volume stays full.
                 """,
                 out());
+    }
+
+    static Stream<Arguments> statuses() {
+        return Stream.of(
+                Arguments.of(busy(1).setRunning(List.of(move(0))).setNotes(List.of("A volume stays full.")), 0),
+                Arguments.of(idle().setPaused(true).setWaiting(List.of("It is paused.")), 0),
+                Arguments.of(idle().setPaused(true).setWaiting(List.of("It is paused.", "Broker 2 is down.")), 2),
+                Arguments.of(busy(1).setRunning(List.of(move(0).setStalledMs(120_000))), 2),
+                Arguments.of(demoted(new BalancerHandover().setPending(1)), 0),
+                Arguments.of(demoted(new BalancerHandover().setBlocked(1)), 2));
+    }
+
+    @ParameterizedTest
+    @MethodSource("statuses")
+    void shouldExitWithTwoOnlyIfTheStatusShowsAnObstacle(DescribeBalancerResponseData state, int exitCode) {
+        states.add(state);
+
+        assertEquals(exitCode, run("--status"));
+    }
+
+    @Test
+    void shouldExitWithTwoIfTheBalancerStopsWithMovesLeft() {
+        plan.setPlannedMoves(2);
+
+        assertEquals(2, run("--execute"));
+
+        assertTrue(out().endsWith("A new plan has 2 moves: see --plan.\n"), out());
     }
 
     @Test
@@ -404,7 +434,7 @@ class BalanceCommandTest {
                         new BalancerBlockedPartition().setTopic("single").setReason("it has no other replica")))));
 
         // When
-        assertEquals(0, run("--demote 3"));
+        assertEquals(2, run("--demote 3"));
 
         // Then
         assertEquals(3, ((AlterBalancerRequestData) changes.get(0)).demote());

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -135,7 +136,30 @@ class ConnectorCommandTest {
                 ConnectorFile.read(file, folder).toString());
     }
 
+    @Test
+    void shouldFailIfAConnectorNeverStarts() throws IOException {
+        Path file = Files.writeString(folder.resolve("c.properties"), "connector.class=Source\n");
+        responses.add("201 {}");
+        responses.addAll(Collections.nCopies(40, "200 " + RUNS.replace("RUNNING", "UNASSIGNED")));
+
+        assertEquals(1, exitCode("load", "source", file.toString()));
+    }
+
+    @Test
+    void shouldExitWithTwoIfTheStatusShowsAFailedConnector() {
+        String healthy = "\"b\":{\"status\":" + RUNS + "}";
+        responses.add("200 {" + healthy + "}");
+        responses.add("200 {\"a\":{\"status\":" + RUNS.replace("RUNNING", "FAILED") + "}," + healthy + "}");
+
+        assertEquals(0, exitCode("status"));
+        assertEquals(2, exitCode("status"));
+    }
+
     private boolean run(String... arguments) {
+        return exitCode(arguments) == 0;
+    }
+
+    private int exitCode(String... arguments) {
         URI address = URI.create("http://127.0.0.1:" + worker.getAddress().getPort());
         List<String> all = new ArrayList<>(List.of(address.toString()));
         all.addAll(List.of(arguments));
@@ -143,6 +167,6 @@ class ConnectorCommandTest {
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 () -> now.addAndGet(TimeUnit.SECONDS.toNanos(2)));
-        return command.run(all.toArray(String[]::new)) == 0;
+        return command.run(all.toArray(String[]::new));
     }
 }

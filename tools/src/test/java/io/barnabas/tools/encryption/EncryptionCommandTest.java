@@ -279,7 +279,7 @@ class EncryptionCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--rotate, 2", "--status, 0"})
+    @CsvSource({"--rotate, 2", "--status, 2"})
     void shouldNameALogThatARestartHasLeftOutOfARotation(String words, int exitCode) {
         then(encrypted("file:old")).setMasterKey("file:new");
 
@@ -292,7 +292,7 @@ class EncryptionCommandTest {
     void shouldNameBrokersThatUseDifferentMasterKeys() {
         then(encrypted("file:wrong")).setMasterKey("file:wrong");
 
-        assertEquals(0, run("--status"));
+        assertEquals(2, run("--status"));
 
         assertPrinted("Broker 1 uses file:wrong, and other brokers do not.");
     }
@@ -368,6 +368,7 @@ class EncryptionCommandTest {
                                 .setErrorCode(Errors.KAFKA_STORAGE_ERROR.code())
                                 .setErrorMessage("Vault is sealed."));
 
+        assertEquals(2, run("--rotate --no-wait"));
         assertEquals(2, run("--rotate"));
 
         assertPrinted("Left:\n  Broker 1: Vault is sealed.");
@@ -382,8 +383,8 @@ class EncryptionCommandTest {
                 encrypted("file:old"),
                 encrypted("file:old").setPartition(1).setSettled(false).setPlainBytes(2000));
 
-        assertEquals(0, run("--status"));
-        assertEquals(0, run("--status --topic orders"));
+        assertEquals(2, run("--status"));
+        assertEquals(2, run("--status --topic orders"));
 
         assertPrinted(
                 """

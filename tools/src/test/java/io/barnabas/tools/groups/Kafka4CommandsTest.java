@@ -52,11 +52,11 @@ class Kafka4CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"orders-.*, valid.", "(a)\\1, invalid: invalid escape sequence."})
-    void shouldValidateAnExpressionWithoutABroker(String regex, String verdict) {
+    @CsvSource({"orders-.*, valid., 0", "(a)\\1, invalid: invalid escape sequence., 1"})
+    void shouldValidateAnExpressionWithoutABroker(String regex, String verdict, int exitCode) {
         String out = "The regular expression `" + regex + "` is " + verdict + "\n";
         Transcripts.check(
-                new Transcripts.Case("kafka-consumer-groups", "--validate-regex " + regex, out, "", 0, null),
+                new Transcripts.Case("kafka-consumer-groups", "--validate-regex " + regex, out, "", exitCode, null),
                 ConsumerGroupCommand::new);
     }
 

@@ -132,7 +132,7 @@ class JmxToolTest {
 
     @Test
     void shouldSayWhyNothingIsPrinted() {
-        assertEquals(0, run("--object-name", "k:type=T,name=one", "--attributes", "Count,Nope"));
+        assertEquals(1, run("--object-name", "k:type=T,name=one", "--attributes", "Count,Nope"));
 
         assertEquals("", printed());
         assertTrue(err.toString(StandardCharsets.UTF_8).contains("Hint: nothing is printed"));

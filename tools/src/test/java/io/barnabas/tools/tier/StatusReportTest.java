@@ -51,7 +51,7 @@ class StatusReportTest {
 
             // Then
             String said = bytes.toString(UTF_8);
-            assertEquals(0, exitCode, said);
+            assertEquals(foreign > 0 ? 2 : 0, exitCode, said);
             assertEquals(foreign > 0, said.contains("With foreign remote segments: orders-0."), said);
             assertTrue(said.contains("Not tiered, but still with remote segments:\n  orders\n"), said);
         }

@@ -193,7 +193,9 @@ class SoakIT {
         } finally {
             reportStalls();
         }
-        balance("--execute");
+        RunningProcess execute = startBalance("--execute");
+        // The load goes on, so a new plan may have moves as soon as the last one has ended.
+        assertEquals(execute.said("A new plan has") ? 2 : 0, execute.awaitExit(LIMIT), execute::transcript);
         balance("--mode", "off");
         Await.until("no replica moves", LIMIT, () -> get(admin.admin()
                         .listPartitionReassignments()

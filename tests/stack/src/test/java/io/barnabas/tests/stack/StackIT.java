@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +78,7 @@ class StackIT {
         RunningProcess status = stack.run("status");
         assertTrue(status.out().contains("schema-registry is [DOWN]"), status::transcript);
         assertTrue(status.said("schema-registry ended unexpectedly"), status::transcript);
+        assertEquals(2, status.awaitExit(Duration.ZERO));
         assertTrue(stack.run("start", "schema-registry").out().contains("Starting schema-registry"));
         assertNotEquals(registry, stack.pid("schema-registry"));
 

@@ -42,7 +42,7 @@ class DemotionIT {
                 assertEquals(1, admin.controller());
 
                 // When
-                String output = balance(cluster, "--demote");
+                String output = balance(cluster, "--demote", 2);
                 admin.electPreferred(TOPIC);
 
                 // Then
@@ -50,7 +50,7 @@ class DemotionIT {
                 awaitLeaders(admin, 3, 1, 3);
 
                 // When
-                balance(cluster, "--undemote");
+                balance(cluster, "--undemote", 0);
 
                 // Then
                 awaitLeaders(admin, 2, 2, 3);
@@ -59,14 +59,14 @@ class DemotionIT {
                 // When our controller takes over, and a replica is out of sync
                 cluster.broker(1).terminate();
                 admin.awaitBrokers(2, 3);
-                balance(cluster, "--demote");
+                balance(cluster, "--demote", 2);
 
                 // Then
                 awaitLeaders(admin, 3, 3, 3);
                 assertEquals(REPLICAS, replicas(admin));
 
                 // When
-                balance(cluster, "--undemote");
+                balance(cluster, "--undemote", 0);
 
                 // Then
                 awaitLeaders(admin, 2, 2, 3);
@@ -87,10 +87,10 @@ class DemotionIT {
                 .toList();
     }
 
-    private String balance(BrokerCluster cluster, String action) {
+    private String balance(BrokerCluster cluster, String action, int exitCode) {
         RunningProcess run =
                 Installation.run(work, "kafka-balance.sh", "--bootstrap-server", cluster.bootstrap(), action, "2");
-        assertEquals(0, run.awaitExit(LIMIT), run::transcript);
+        assertEquals(exitCode, run.awaitExit(LIMIT), run::transcript);
         return run.transcript();
     }
 }

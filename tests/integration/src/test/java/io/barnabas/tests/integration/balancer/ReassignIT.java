@@ -144,6 +144,8 @@ class ReassignIT {
                 reassign(0, "--cancel"));
         Await.until(
                 "the partitions are where they were", LIMIT, () -> replicasAre(List.of(1), List.of(1)), this::state);
+        List<String> missed = reassign(1, "--verify");
+        assertTrue(missed.get(1).endsWith("but replica set is 1 rather than 2,3."), missed::toString);
     }
 
     private void finish() {

@@ -105,7 +105,7 @@ class AdminToolsIT {
 
         RunningProcess asked = cluster.tool("kafka-delete-records.sh", "--offset-json-file", file.toString());
 
-        assertEquals(0, asked.awaitExit(LIMIT), asked.transcript());
+        assertEquals(1, asked.awaitExit(LIMIT), asked.transcript());
         assertTrue(
                 asked.out()
                         .get(2)

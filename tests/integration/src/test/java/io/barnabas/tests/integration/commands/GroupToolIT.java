@@ -148,7 +148,11 @@ class GroupToolIT {
     }
 
     private static void assertSays(List<String> expected, RunningProcess tool) {
-        assertEquals(0, tool.awaitExit(LIMIT), tool.transcript());
+        assertSays(0, expected, tool);
+    }
+
+    private static void assertSays(int exitCode, List<String> expected, RunningProcess tool) {
+        assertEquals(exitCode, tool.awaitExit(LIMIT), tool.transcript());
         assertEquals(expected, plain(tool.out()), tool.transcript());
         assertFalse(tool.said("\tat "), () -> "a stack trace\n" + tool.transcript());
     }
@@ -186,6 +190,7 @@ class GroupToolIT {
             RunningProcess reset = groups(
                     "--reset-offsets", "--group", "busy-readers", "--topic", "busy", "--to-earliest", "--execute");
             assertSays(
+                    1,
                     List.of(
                             "",
                             "Error: Assignments can only be reset if the group 'busy-readers' is inactive, but the "
@@ -196,6 +201,7 @@ class GroupToolIT {
             assertNamesMembers(reset);
             RunningProcess deletion = groups("--delete", "--group", "busy-readers");
             assertTrue(deletion.out().get(2).endsWith("GroupNotEmptyException: The group is not empty."));
+            assertEquals(1, deletion.awaitExit(LIMIT));
             assertNamesMembers(deletion);
             assertTrue(first.thread.isAlive() && second.thread.isAlive());
         }
@@ -291,8 +297,17 @@ class GroupToolIT {
 
         RunningProcess partition =
                 groups("--reset-offsets", "--group", "payments", "--topic", "known:7", "--to-earliest", "--execute");
-        assertEquals(0, partition.awaitExit(LIMIT));
+        assertEquals(1, partition.awaitExit(LIMIT));
         assertTrue(partition.said("there is no partition 7: the topic 'known' has the partitions 0 to 1."));
+
+        RunningProcess nobody =
+                groups("--reset-offsets", "--group", "paymnets", "--all-topics", "--to-earliest", "--execute");
+        assertEquals(1, nobody.awaitExit(LIMIT));
+        assertTrue(nobody.said("there is no group 'paymnets'"), nobody::transcript);
+
+        RunningProcess topic = groups("--delete-offsets", "--group", "payments", "--topic", "nosuch");
+        assertEquals(1, topic.awaitExit(LIMIT));
+        assertTrue(topic.said("UnknownTopicOrPartitionException"), topic::transcript);
 
         RunningProcess unsaid = groups("--reset-offsets", "--group", "payments", "--topic", "known", "--to-earliest");
         assertTrue(unsaid.err().get(0).startsWith("WARN: No action will be performed as the --execute option"));

@@ -56,7 +56,7 @@ class HelpExamplesIT {
 
     /** Subcommands that every cluster with ZooKeeper refuses, so no example can succeed. */
     private static final Map<String, Refusal> REFUSED =
-            Map.of("kafka-cluster.sh unregister", new Refusal(0, "does not support the broker unregistration API"));
+            Map.of("kafka-cluster.sh unregister", new Refusal(1, "does not support the broker unregistration API"));
 
     /** Commands that need no option. With an empty command line they would use the default ports. */
     private static final List<String> WITHOUT_OPTIONS = List.of("kafka-dev.sh");

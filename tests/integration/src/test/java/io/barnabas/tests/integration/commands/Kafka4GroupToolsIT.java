@@ -33,7 +33,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands for Kafka 4's groups. The tables and errors are those that Apache Kafka 4.4.0's commands have printed, but sorted. */
+/**
+ * Runs the commands for Kafka 4's groups. The tables and errors are those that Apache Kafka 4.4.0's commands have printed, but sorted.
+ * Apache's commands exit with 0 after an error on standard output.
+ */
 @Tag("thorough")
 class Kafka4GroupToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -159,20 +162,28 @@ class Kafka4GroupToolsIT {
                 $ consumer-groups --describe --group workers
 
                 Error: Executing consumer group command failed due to NOT_FOUND Group workers is not a consumer group.
+                exit 1
                 $ consumer-groups --delete --group readers
 
                 Error: Deletion of some consumer groups failed:
                 * Group 'readers' could not be deleted due to: NOT_EMPTY The group is not empty.
+                exit 1
                 $ share-groups --delete --group workers --group old
 
                 Error: Deletion of some share groups failed:
                 * Group 'old' could not be deleted due to: NOT_FOUND Group old is not a share group.
                 * Group 'workers' could not be deleted due to: NOT_EMPTY Share group 'workers' is not EMPTY.
+                exit 1
+                $ share-groups --describe --group old
+
+                Error: Executing share group command failed due to NOT_FOUND Group old is not a share group.
+                exit 1
                 $ share-groups --reset-offsets --group workers --topic orders --to-earliest --execute
                 exit 1: Share group 'workers' is not empty.
                 $ share-groups --reset-offsets --group old --topic orders --to-earliest --execute
 
                 Error: Executing share group command failed due to NOT_FOUND Group old is not a share group.
+                exit 1
                 $ share-groups --export-offsets --group workers --to-group heirs
                 exit 1: Share group 'workers' is not empty.
                 """);
@@ -202,9 +213,11 @@ class Kafka4GroupToolsIT {
                 $ share-groups --reset-offsets --group old --topic orders --to-earliest --dry-run
 
                 Error: Executing share group command failed due to NOT_FOUND Group old is not a share group.
+                exit 1
                 $ consumer-groups --delete --group workers
 
                 Error: Executing consumer group command failed due to NOT_FOUND Group workers is not a consumer group.
+                exit 1
                 $ share-groups --export-offsets --group workers --to-group readers
                 exit 1: Consumer group 'readers' is not empty.
                 """);
@@ -274,7 +287,8 @@ class Kafka4GroupToolsIT {
             tool.out().forEach(line -> lines.add(line.stripTrailing()));
             int exit = tool.awaitExit(LIMIT);
             if (exit != 0) {
-                lines.add("exit " + exit + ": " + tool.err().get(0));
+                lines.add("exit " + exit
+                        + (tool.out().isEmpty() ? ": " + tool.err().get(0) : ""));
             }
             String pattern = Pattern.quote(String.join("\n", expected)).replace(" N ", " \\E[1-9]\\Q ");
             assertTrue(String.join("\n", lines).matches(pattern), () -> block + "but was\n" + tool.transcript());

@@ -336,7 +336,7 @@ class NewcomerMistakesIT {
             consumer.awaitLine("partitions_assigned", LocalCluster.START_LIMIT);
             here(
                             "group of a running consumer reset",
-                            0,
+                            1,
                             "kafka-consumer-groups.sh",
                             "--reset-offsets",
                             "--group",
@@ -349,7 +349,7 @@ class NewcomerMistakesIT {
                             "Assignments can only be reset if the group 'running' is inactive",
                             "Stop all of them and try again")
                     .play();
-            here("group of a running consumer deleted", 0, "kafka-consumer-groups.sh", "--delete", "--group", "running")
+            here("group of a running consumer deleted", 1, "kafka-consumer-groups.sh", "--delete", "--group", "running")
                     .says("could not be deleted", "The group is not empty.", "Stop all of them and try again")
                     .play();
         }

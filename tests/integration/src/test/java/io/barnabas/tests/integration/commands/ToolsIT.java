@@ -129,6 +129,32 @@ public class ToolsIT {
     }
 
     @Test
+    void shouldFailInTheShellIfAnyCommandOfAScriptFails() {
+        String zooKeeper = cluster.zooKeeperAddress();
+        RunningProcess script = Installation.runWithInput(
+                work,
+                """
+                create /kept
+                create /kept/child
+                setAcl /kept world:anyone:r
+                get /nosuch
+                ls /kept
+                quit
+                """,
+                "zookeeper-shell.sh",
+                zooKeeper);
+        assertEquals(1, script.awaitExit(LIMIT), script.transcript());
+        assertTrue(script.said("[child]"), script.transcript());
+
+        RunningProcess refused = Installation.run(work, "zookeeper-shell.sh", zooKeeper, "deleteall", "/kept");
+        assertEquals(1, refused.awaitExit(LIMIT), refused.transcript());
+
+        RunningProcess deleted =
+                Installation.runWithInput(work, "create /gone\ndeleteall /gone\n", "zookeeper-shell.sh", zooKeeper);
+        assertEquals(0, deleted.awaitExit(LIMIT), deleted.transcript());
+    }
+
+    @Test
     void shouldShowTheZnodesInTheShell() {
         RunningProcess shell = Installation.run(
                 work, "zookeeper-shell.sh", "127.0.0.1:" + cluster.zooKeeperPort, "get", "/brokers/ids/0");

@@ -337,7 +337,7 @@ class EncryptionIT {
 
         // Then
         cluster.broker(2).process().awaitLine("The master key " + name + " is missing from", LIMIT);
-        expect(0, encryption("--status --topic only-on-2"), "offline", name);
+        expect(2, encryption("--status --topic only-on-2"), "offline", name);
         assertEquals(before, checksums(2, files));
 
         // When a topic is deleted that is open on one broker and offline on the other

@@ -87,7 +87,7 @@ class TierCommandIT {
 
         // Then nothing is skipped or deleted
         assertStuckAtTheStart();
-        expect(0, tier("--status", "--topic", TOPIC), "Rebuild " + METADATA);
+        expect(2, tier("--status", "--topic", TOPIC), "Rebuild " + METADATA);
         expect(2, tier("--verify"), "has no recorded segment for the offsets 0 to");
         expect(0, tier("--orphans", "--execute"), "kept: unrecorded");
         expect(0, tier("--orphans", "--topic-id", topicId(), "--execute"), "None of them can be deleted.");

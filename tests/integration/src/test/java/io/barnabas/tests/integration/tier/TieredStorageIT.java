@@ -154,7 +154,7 @@ class TieredStorageIT {
                 });
                 assertEquals(0, consumer.position(PARTITION));
                 assertSays(
-                        0,
+                        2,
                         "Could not read",
                         Installation.run(work, "kafka-tier.sh", "--bootstrap-server", broker.address(), "--status"));
             }
