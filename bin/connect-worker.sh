@@ -21,6 +21,18 @@ if [ ! -r "$file" ]; then
   exit 2
 fi
 
+# Apache's runtime takes a byte order mark for a part of a setting's name, and ignores the setting, even one that requires a login.
+# It reads a connector's JSON correctly.
+for settings in "$file" "$@"; do
+  [[ -f $settings && $settings != *.json ]] || continue
+  line=$(LC_ALL=C grep -anE -m 1 $'^(\xff\xfe|\xfe\xff|[ \t]*(\xef\xbb\xbf)+[ \t]*[^#!{\r \t\xef])' "$settings" | cut -d : -f 1)
+  if [ -n "$line" ]; then
+    echo "$settings: line $line has an invisible byte order mark, so Connect would ignore a setting." \
+      "Save the file as UTF-8 without BOM, or type the line again." >&2
+    exit 2
+  fi
+done
+
 libs=$base_dir/libs
 if [ ! -d "$libs" ]; then
   libs=$base_dir/scripts/distribution/target/libs

@@ -9,13 +9,13 @@ import io.barnabas.clients.consumer.NoOffsetForPartitionException;
 import io.barnabas.clients.errors.ClientExceptions;
 import io.barnabas.clients.serialization.SerializationException;
 import io.barnabas.common.AppInfo;
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -84,9 +84,11 @@ public abstract class Tool extends BaseCommand {
      * @throws NoSuchFileException when there is no such file; its message is the file's name
      */
     public static Map<String, String> propertiesFrom(String file) throws IOException {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(Path.of(file), StandardCharsets.ISO_8859_1)) {
-            properties.load(reader);
+        Properties properties;
+        try {
+            properties = TextFiles.properties(Path.of(file), StandardCharsets.ISO_8859_1);
+        } catch (InvalidTextException e) {
+            throw new ToolException("java.io.IOException", e.getMessage());
         }
         Map<String, String> settings = new HashMap<>();
         properties

@@ -40,6 +40,11 @@ public final class TextFiles {
         private InvalidTextException(String file, String reason) {
             super(file, null, reason);
         }
+
+        @Override
+        public String toString() {
+            return getMessage();
+        }
     }
 
     /**
@@ -55,6 +60,13 @@ public final class TextFiles {
     /** Like {@link #read}, for content that the caller has read. Messages call the content {@code name}. */
     public static String decode(String name, byte[] content, Charset charset) throws IOException {
         return withoutMarks(withMarks(name, content, charset));
+    }
+
+    /** Removes the marks from content for a parser that accepts any bytes. UTF-16 becomes UTF-8, and all other bytes stay. */
+    public static byte[] cleaned(String name, byte[] content) throws IOException {
+        boolean isUtf16 =
+                !charsetOf(marked().setByteArray(content).get(), UTF_8).equals(UTF_8);
+        return decode(name, content, ISO_8859_1).getBytes(isUtf16 ? UTF_8 : ISO_8859_1);
     }
 
     /**

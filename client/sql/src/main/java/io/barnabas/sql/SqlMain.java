@@ -3,6 +3,7 @@ package io.barnabas.sql;
 import io.barnabas.cli.BaseCommand;
 import io.barnabas.cli.Spelling;
 import io.barnabas.cli.Syntax;
+import io.barnabas.common.TextFiles;
 import io.barnabas.sql.job.NamedJob;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -52,7 +53,7 @@ public final class SqlMain extends BaseCommand {
         options.check();
         List<String> texts = options.texts();
         if (texts.isEmpty() && System.getProperty("kafka.sql.interactive") == null) {
-            texts.add(new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
+            texts.add(TextFiles.decode("Standard input", System.in.readAllBytes(), StandardCharsets.UTF_8));
         }
         NamedJob job = job();
         try (SqlSession session = new SqlSession(options, job)) {

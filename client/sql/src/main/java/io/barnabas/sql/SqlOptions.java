@@ -2,10 +2,9 @@ package io.barnabas.sql;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.common.TextFiles;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -151,7 +150,7 @@ final class SqlOptions {
     List<String> texts() throws IOException {
         List<String> texts = new ArrayList<>();
         for (Object source : sources) {
-            texts.add(source instanceof Path file ? Files.readString(file) : (String) source);
+            texts.add(source instanceof Path file ? TextFiles.read(file, StandardCharsets.UTF_8) : (String) source);
         }
         return texts;
     }
@@ -164,9 +163,7 @@ final class SqlOptions {
     private Properties files() throws IOException {
         Properties files = new Properties();
         for (Path file : commandConfigs) {
-            try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-                files.load(reader);
-            }
+            files.putAll(TextFiles.properties(file, StandardCharsets.UTF_8));
         }
         return files;
     }

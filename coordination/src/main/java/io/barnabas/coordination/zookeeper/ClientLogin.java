@@ -1,5 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.common.security.kerberos.KerberosErrors;
 import io.barnabas.coordination.CoordinationException;
 import java.util.regex.Matcher;
@@ -46,6 +48,7 @@ final class ClientLogin {
      */
     static boolean hasSection(String name) {
         try {
+            JaasConfig.skipMarksInJvm();
             Configuration file = Configuration.getConfiguration();
             AppConfigurationEntry[] modules = file.getAppConfigurationEntry(name);
             if (modules != null
@@ -54,6 +57,8 @@ final class ClientLogin {
                 replaceModule(file, name, modules[0]);
             }
             return modules != null;
+        } catch (ConfigException e) {
+            throw new CoordinationException(e.getMessage(), e);
         } catch (SecurityException e) {
             throw new CoordinationException(
                     "The JAAS file " + file() + " of -D" + FILE_PROPERTY + " cannot be used: " + reason(e), e);

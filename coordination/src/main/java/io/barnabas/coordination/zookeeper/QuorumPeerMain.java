@@ -1,6 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.common.LogText;
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.network.Loopback;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -73,6 +74,9 @@ public final class QuorumPeerMain {
         QuorumPeerConfig config = new QuorumPeerConfig() {
             @Override
             public void parseProperties(Properties properties) throws IOException, ConfigException {
+                // ZooKeeper's own reading knows no byte order marks.
+                properties.clear();
+                properties.putAll(TextFiles.serverProperties(file));
                 ServerPropertiesCheck.expand(properties);
                 if (ServerPropertiesCheck.needsOurProvider(properties)) {
                     properties.setProperty(ServerPropertiesCheck.PROVIDER, PrometheusProvider.class.getName());

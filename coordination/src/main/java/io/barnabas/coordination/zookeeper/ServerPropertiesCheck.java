@@ -1,15 +1,17 @@
 package io.barnabas.coordination.zookeeper;
 
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.DataFolder;
 import io.barnabas.common.config.PrivateTmp;
+import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.coordination.zookeeper.QuorumPeerMain.MistakeException;
 import java.io.IOException;
-import java.io.Reader;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 
@@ -55,13 +57,14 @@ final class ServerPropertiesCheck {
             throw new MistakeException(file + " cannot be read. Name ZooKeeper's configuration file, as in"
                     + " zookeeper-server-start.sh config/zookeeper.properties.");
         }
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        } catch (IOException | IllegalArgumentException e) {
-            throw new MistakeException(file + " is not a properties file: " + e.getMessage());
+        Properties properties;
+        try {
+            properties = TextFiles.serverProperties(file);
+        } catch (IOException e) {
+            throw new MistakeException("Cannot read configuration " + e.getMessage());
         }
         try {
+            JaasConfig.skipMarksInJvm();
             DataFolder.createIfNamed(properties, file);
         } catch (ConfigException e) {
             throw new MistakeException(e.getMessage());
@@ -85,6 +88,7 @@ final class ServerPropertiesCheck {
             throw new MistakeException(dataDir.resolve("myid") + " is missing. A member of an ensemble needs its number"
                     + " there, the N of its own server.N line: echo N > " + dataDir.resolve("myid"));
         }
+        throwIfMarked(dataDir.resolve("myid"));
         throwIfAdminServerIsMissing();
         new ServerSecurityCheck(file, properties).check();
         boolean plain = checkPort("clientPort", "clientPortAddress");
@@ -94,6 +98,18 @@ final class ServerPropertiesCheck {
         }
         if (needsOurProvider(properties)) {
             checkMetrics();
+        }
+    }
+
+    /** ZooKeeper reads this file itself, and would say that a number after an invisible mark is no number. */
+    private static void throwIfMarked(Path myid) throws MistakeException {
+        try {
+            byte[] content = Files.exists(myid) ? Files.readAllBytes(myid) : new byte[0];
+            if (!Arrays.equals(content, TextFiles.cleaned(myid.toString(), content))) {
+                throw new MistakeException(myid + " has an invisible byte order mark. Save it as UTF-8 without BOM.");
+            }
+        } catch (IOException e) {
+            throw new MistakeException(myid + " cannot be read: " + e);
         }
     }
 

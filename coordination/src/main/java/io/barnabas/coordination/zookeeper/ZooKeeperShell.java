@@ -1,11 +1,13 @@
 package io.barnabas.coordination.zookeeper;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +16,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -72,15 +73,16 @@ public final class ZooKeeperShell extends ZooKeeperMain {
     }
 
     private static Map<String, String> properties(String file) throws IOException {
-        Properties properties = new Properties();
+
         if (!Files.isReadable(Path.of(file))) {
             exit(file + " cannot be read. Name the file with the TLS settings after " + TLS_FILE_OPTION + ".", 1);
         }
-        try (Reader reader = Files.newBufferedReader(Path.of(file))) {
-            properties.load(reader);
-        }
         Map<String, String> map = new HashMap<>();
-        properties.stringPropertyNames().forEach(name -> map.put(name, properties.getProperty(name)));
+        try {
+            TextFiles.properties(Path.of(file), UTF_8).forEach((name, value) -> map.put((String) name, (String) value));
+        } catch (InvalidTextException e) {
+            exit(e.getMessage(), 1);
+        }
         return map;
     }
 

@@ -2,13 +2,13 @@ package io.barnabas.registry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.common.LogText;
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.registry.config.RegistryConfig;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -58,12 +58,14 @@ public final class SchemaRegistryMain {
     }
 
     private static Map<String, String> read(Path file) {
-        Properties properties = new Properties();
-        try (InputStream in = Files.newInputStream(file)) {
-            properties.load(in);
+        Properties properties;
+        try {
+            properties = TextFiles.serverProperties(file);
+        } catch (InvalidTextException e) {
+            throw new ConfigException(e.getMessage());
         } catch (NoSuchFileException e) {
             throw new ConfigException("There is no file " + file);
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
             throw new ConfigException("The file " + file + " cannot be read: " + e.getMessage());
         }
         Map<String, String> settings = new HashMap<>();

@@ -5,6 +5,8 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
@@ -16,7 +18,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,7 +124,9 @@ public abstract class AdminTool extends Tool {
      */
     protected static String content(String file) {
         try {
-            return Files.readString(Path.of(file), StandardCharsets.UTF_8);
+            return TextFiles.read(Path.of(file), StandardCharsets.UTF_8);
+        } catch (InvalidTextException e) {
+            throw new ToolException("java.io.IOException", "Unable to read file " + e.getMessage());
         } catch (IOException e) {
             throw new ToolException("java.io.IOException", "Unable to read file " + file);
         }

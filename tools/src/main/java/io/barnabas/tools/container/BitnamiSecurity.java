@@ -1,5 +1,9 @@
 package io.barnabas.tools.container;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -225,7 +229,9 @@ final class BitnamiSecurity {
 
     private static String read(Path file) {
         try {
-            return Files.readString(file).strip() + "\n";
+            return TextFiles.read(file, UTF_8).strip() + "\n";
+        } catch (InvalidTextException e) {
+            throw new TerseException(e.getMessage());
         } catch (IOException e) {
             throw new TerseException("TLS is on, but " + file + " cannot be read. Mount it there.");
         }

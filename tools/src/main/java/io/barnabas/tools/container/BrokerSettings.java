@@ -1,9 +1,12 @@
 package io.barnabas.tools.container;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.common.config.DataFolder;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -85,7 +88,7 @@ final class BrokerSettings {
     void write() throws IOException {
         Optional<Path> jaas = mounted.find(BitnamiSecurity.places(variables, "kafka_jaas.conf"), List.of());
         if (jaas.isPresent()) {
-            container.write(Jaas.FILE, Files.readString(jaas.get()));
+            container.write(Jaas.FILE, TextFiles.read(jaas.get(), UTF_8));
         }
         Optional<Path> shared = mounted.first(List.of("/mnt/shared/config/server.properties"));
         if (shared.isPresent()) {
@@ -125,10 +128,7 @@ final class BrokerSettings {
     }
 
     private void read(Path path) throws IOException {
-        Properties file = new Properties();
-        try (InputStream text = Files.newInputStream(path)) {
-            file.load(text);
-        }
+        Properties file = TextFiles.serverProperties(path);
         file.stringPropertyNames().forEach(name -> settings.put(name, Container.escaped(file.getProperty(name))));
     }
 
@@ -263,7 +263,9 @@ final class BrokerSettings {
                 settings.put(
                         setting,
                         Container.escaped(
-                                Files.readString(secrets.resolve(file)).strip()));
+                                TextFiles.read(secrets.resolve(file), UTF_8).strip()));
+            } catch (InvalidTextException e) {
+                throw new TerseException(e.getMessage());
             } catch (IOException e) {
                 throw new TerseException(
                         variable + " is " + file + ", but " + secrets.resolve(file) + " cannot be read.");

@@ -1,5 +1,9 @@
 package io.barnabas.tools.container;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -92,6 +96,9 @@ public final class ConfigureContainer {
             // Scripts of users call "launch" without looking at the exit code of "configure".
             FILES.forEach(container::delete);
             throw e;
+        } catch (InvalidTextException e) {
+            FILES.forEach(container::delete);
+            throw new TerseException(e.getMessage());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -139,7 +146,7 @@ public final class ConfigureContainer {
     private void writeLog4j() throws IOException {
         Optional<Path> file = mounted.first(BitnamiSecurity.places(variables, LOG4J));
         if (file.isPresent() && Files.size(file.get()) > 0) {
-            container.write(LOG4J, Files.readString(file.get()));
+            container.write(LOG4J, TextFiles.read(file.get(), UTF_8));
             return;
         }
         String level = "INFO";

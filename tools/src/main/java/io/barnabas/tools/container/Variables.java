@@ -1,7 +1,13 @@
 package io.barnabas.tools.container;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
+import io.barnabas.common.config.SettingFiles;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -52,7 +58,10 @@ final class Variables {
 
     private static String content(String name, String file) {
         try {
-            return Files.readString(Path.of(file)).strip();
+            Path path = Path.of(file);
+            return (SettingFiles.isKeyMaterial(name) ? Files.readString(path) : TextFiles.read(path, UTF_8)).strip();
+        } catch (InvalidTextException | CharacterCodingException e) {
+            throw new TerseException(name + " is " + file + ", but this file is not valid UTF-8. Save it as UTF-8.");
         } catch (IOException e) {
             throw new TerseException(name + " is " + file + ", but this file cannot be read.");
         }

@@ -1,11 +1,12 @@
 package io.barnabas.tools.container;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Map.entry;
 
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.config.DataFolder;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,8 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -92,7 +93,7 @@ final class ZooKeeperSettings {
         unread.addAll(wurstmeister.ofZooKeeper("conf/zoo.cfg"));
         Optional<Path> file = mounted.find(places(variables), unread);
         if (file.isPresent()) {
-            copy(Files.readString(file.get()));
+            copy(file.get());
             return;
         }
         wurstmeister.throwIfZooKeepersVolumeIsUnused();
@@ -119,15 +120,18 @@ final class ZooKeeperSettings {
     }
 
     /** Copies the user's settings. They lack the server's id, so a new volume gets its {@code myid} from a variable. */
-    private void copy(String mounted) throws IOException {
+    private void copy(Path mounted) throws IOException {
+        // The copy has no byte order marks, so one before a setting must be refused here.
+        TextFiles.serverProperties(mounted);
         // A copy of the shipped file would keep the data in the image's installation, which is no volume.
         addFolders();
-        String text =
-                mounted.replace(DataFolder.PLACEHOLDER + "/zookeeper", Container.escaped(settings.get("dataDir")));
+        String text = Pattern.compile("\\P{ASCII}")
+                .matcher(TextFiles.read(mounted, ISO_8859_1))
+                .replaceAll(letter -> Matcher.quoteReplacement(Container.escaped(letter.group())))
+                .replace(DataFolder.PLACEHOLDER + "/zookeeper", Container.escaped(settings.get("dataDir")));
         container.write(FILE, text);
-        Properties file = new Properties();
-        file.load(new StringReader(text));
-        Path data = Path.of(file.getProperty("dataDir", "").strip());
+        Path data = Path.of(
+                TextFiles.properties(FILE, text).getProperty("dataDir", "").strip());
         if (data.isAbsolute() && !id().isEmpty() && !Files.exists(data.resolve("myid"))) {
             writeId(data, id());
         }

@@ -1,9 +1,11 @@
 package io.barnabas.common.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import java.io.File;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
@@ -20,6 +21,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.io.function.IOFunction;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replaces variables such as {@code ${file:/etc/secrets.properties:password}} in settings (KIP-297, KIP-421). Apache Kafka's
@@ -240,8 +243,13 @@ public final class ConfigProviders {
                 Pattern names = Pattern.compile(parameters.getOrDefault(ALLOWED_NAMES, ".*"));
                 yield byKey((path, key) -> names.matcher(key).matches() ? environment.apply(key) : null);
             }
-            case FILE -> byKey((path, key) -> isAllowed(path, allowed) ? property(path, key) : null);
-            case DIRECTORY -> byKey((path, key) -> isAllowed(path, allowed) ? content(normalized(path), key) : null);
+            case FILE ->
+                byKey((path, key) ->
+                        isAllowed(path, allowed) ? property(path, key, isKeyMaterial(settings, path, key)) : null);
+            case DIRECTORY ->
+                byKey((path, key) -> isAllowed(path, allowed)
+                        ? content(normalized(path), key, isKeyMaterial(settings, path, key))
+                        : null);
             default -> PluginAdapters.find(Loader.class, setting, className).load(setting, className, parameters);
         };
     }
@@ -284,25 +292,56 @@ public final class ConfigProviders {
         return Path.of(path).toAbsolutePath().normalize();
     }
 
-    private static String property(String file, String key) {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(normalized(file))) {
-            properties.load(reader);
+    private static boolean isKeyMaterial(Map<String, String> settings, String path, String key) {
+        return settings.entrySet().stream()
+                .anyMatch(setting -> String.valueOf(setting.getValue()).contains(":" + path + ":" + key + "}")
+                        && SettingFiles.isKeyMaterial(setting.getKey()));
+    }
+
+    private static String property(String file, String key, boolean isKeyMaterial) {
+        try {
+            return value(normalized(file), isKeyMaterial, text -> TextFiles.properties(file, text)
+                    .getProperty(key));
+        } catch (InvalidTextException e) {
+            throw new ConfigException("Could not read properties from file " + e.getMessage());
         } catch (IOException e) {
             throw new ConfigException("Could not read properties from file " + file);
         }
-        return properties.getProperty(key);
     }
 
-    private static String content(Path directory, String name) {
+    private static String content(Path directory, String name, boolean isKeyMaterial) {
         Path file = directory.resolve(name).normalize();
         if (!file.startsWith(directory) || !Files.isRegularFile(file)) {
             return null;
         }
         try {
-            return Files.readString(file, StandardCharsets.UTF_8);
+            return value(file, isKeyMaterial, text -> text);
+        } catch (InvalidTextException e) {
+            throw new ConfigException("Could not read file " + e.getMessage());
         } catch (IOException e) {
             throw new ConfigException("Could not read file " + file + " for property " + name);
         }
+    }
+
+    /** Finds a value in a file's text. {@link SettingFiles#isKeyMaterial} says why key material keeps its byte order mark. */
+    private static String value(Path file, boolean isKeyMaterial, IOFunction<String, String> find) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        String value = find.apply(TextFiles.decode(file.toString(), content, UTF_8));
+        String withMarks = new String(content, UTF_8);
+        if (!isKeyMaterial || !withMarks.contains("\uFEFF")) {
+            return value;
+        }
+        String inUse = find.apply(withMarks);
+        if (!Objects.equals(inUse, value)) {
+            LoggerFactory.getLogger(ConfigProviders.class)
+                    .warn(
+                            "A byte order mark in {} {}. That stays so, because stored passwords or tokens depend on it."
+                                    + " Removing the mark changes the secret.",
+                            file,
+                            inUse == null
+                                    ? "hides a secret, so the name of its variable serves as the secret"
+                                    : "is a part of a secret");
+        }
+        return inUse;
     }
 }

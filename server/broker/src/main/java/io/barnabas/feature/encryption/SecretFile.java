@@ -3,6 +3,7 @@ package io.barnabas.feature.encryption;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import java.io.IOException;
@@ -101,7 +102,7 @@ final class SecretFile {
     }
 
     /**
-     * Reads a file, with one character for each byte. It has no timeout, so only tools may call it directly.
+     * Reads a file, without byte order marks and with one character for each byte. It has no timeout, so only tools may call it directly.
      *
      * @throws IOException with a sentence that names the file
      */
@@ -119,6 +120,6 @@ final class SecretFile {
         if (content.length > MAX_BYTES) {
             throw new IOException(file + " has more than " + MAX_BYTES + " bytes.");
         }
-        return new String(content, ISO_8859_1);
+        return new String(TextFiles.cleaned(file.toString(), content), ISO_8859_1);
     }
 }

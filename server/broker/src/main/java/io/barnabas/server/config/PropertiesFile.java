@@ -1,9 +1,10 @@
 package io.barnabas.server.config;
 
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.DataFolder;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -59,16 +60,13 @@ public final class PropertiesFile {
         if (Files.isDirectory(file)) {
             throw new ConfigException("Cannot read configuration: " + file.toAbsolutePath() + " is a directory");
         }
-        Properties properties = new Properties();
-        try (InputStream in = Files.newInputStream(file)) {
-            properties.load(in);
+        Properties properties;
+        try {
+            properties = TextFiles.serverProperties(file.toAbsolutePath());
+        } catch (InvalidTextException e) {
+            throw new ConfigException("Cannot read configuration " + e.getMessage());
         } catch (IOException e) {
             throw new ConfigException("Cannot read configuration " + file.toAbsolutePath() + ": " + e, e);
-        } catch (IllegalArgumentException e) {
-            throw new ConfigException(
-                    "Cannot read configuration " + file.toAbsolutePath() + ": " + e.getMessage()
-                            + " (a backslash begins an escape in a properties file; write it twice)",
-                    e);
         }
         Map<String, String> settings = new HashMap<>();
         for (String key : properties.stringPropertyNames()) {

@@ -2,12 +2,11 @@ package io.barnabas.registry.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.jaas.JaasConfig;
 import io.barnabas.common.security.jaas.JaasEntry;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
@@ -51,10 +50,10 @@ public final class Users {
     }
 
     Users(Path file, List<String> roles) {
-        Properties lines = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, UTF_8)) {
-            lines.load(reader);
-        } catch (IOException | IllegalArgumentException e) {
+        Properties lines;
+        try {
+            lines = TextFiles.properties(file, UTF_8);
+        } catch (IOException e) {
             throw new ConfigException("The file of users " + file + " cannot be read: " + e.getMessage());
         }
         for (String name : lines.stringPropertyNames()) {

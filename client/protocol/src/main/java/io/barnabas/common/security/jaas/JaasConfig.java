@@ -1,13 +1,19 @@
 package io.barnabas.common.security.jaas;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.Password;
-import java.net.URI;
+import java.io.File;
+import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.URIParameter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +29,8 @@ public final class JaasConfig {
 
     private static final String FILE_SCHEME = "file:";
     private static final Pattern LINE = Pattern.compile("Line (\\d+)");
+
+    private static String checkedProperty;
 
     private JaasConfig() {}
 
@@ -72,24 +80,69 @@ public final class JaasConfig {
         return entries(section).stream().map(JaasEntry::loginModule).toList();
     }
 
+    /**
+     * Makes the JVM's login configuration skip the byte order marks of its file, for ZooKeeper's code. The JDK would take a mark for a
+     * part of a section's name. A file that cannot be read is left to the JDK, whose failure the caller reports.
+     *
+     * @throws ConfigException if a file with a mark has another format
+     */
+    public static synchronized void skipMarksInJvm() {
+        String property = System.getProperty(FILE_PROPERTY);
+        // Only once, because the caller may wrap the configuration.
+        if (property != null && !property.equals(checkedProperty)) {
+            if (Files.isRegularFile(path(property)) && Files.isReadable(path(property))) {
+                sectionsIfMarked(path(property)).ifPresent(Configuration::setConfiguration);
+            }
+            checkedProperty = property;
+        }
+    }
+
     private static List<JaasEntry> entries(String section) {
         String property = System.getProperty(FILE_PROPERTY);
         if (property == null) {
             return List.of();
         }
-        // A leading '=' replaces the files of the security properties, which are not searched here anyway.
-        String file = property.startsWith("=") ? property.substring(1) : property;
-        Path path = file.startsWith(FILE_SCHEME) ? Path.of(URI.create(file)) : Path.of(file);
+        Path path = path(property);
         if (!Files.isReadable(path)) {
             throw new ConfigException("The file in -D" + FILE_PROPERTY + "=" + property + " cannot be read");
         }
-        AppConfigurationEntry[] entries = sections(path).getAppConfigurationEntry(section);
+        AppConfigurationEntry[] entries =
+                sectionsIfMarked(path).orElseGet(() -> sections(path, path)).getAppConfigurationEntry(section);
         return entries == null ? List.of() : copies(entries);
     }
 
-    private static Configuration sections(Path file) {
+    private static Path path(String property) {
+        // A leading '=' replaces the files of the security properties, which are not searched here anyway.
+        String file = property.startsWith("=") ? property.substring(1) : property;
+        return file.startsWith(FILE_SCHEME)
+                ? new File(URLDecoder.decode(
+                                file.substring(FILE_SCHEME.length()).replace("+", "%2B"), UTF_8))
+                        .toPath()
+                : Path.of(file);
+    }
+
+    /** The JDK parses only files, so it gets a copy without the marks. Only this user can read the copy, which is deleted at once. */
+    private static Optional<Configuration> sectionsIfMarked(Path file) {
         try {
-            return Configuration.getInstance("JavaLoginConfig", new URIParameter(file.toUri()));
+            byte[] content = Files.readAllBytes(file);
+            byte[] cleaned = TextFiles.cleaned(file.toString(), content);
+            if (Arrays.equals(content, cleaned)) {
+                return Optional.empty();
+            }
+            Path copy = Files.createTempFile("barnabas", ".jaas");
+            try {
+                return Optional.of(sections(file, Files.write(copy, cleaned)));
+            } finally {
+                Files.delete(copy);
+            }
+        } catch (IOException e) {
+            throw new ConfigException("The file in -D" + FILE_PROPERTY + "=" + file + " cannot be read: " + e);
+        }
+    }
+
+    private static Configuration sections(Path file, Path content) {
+        try {
+            return Configuration.getInstance("JavaLoginConfig", new URIParameter(content.toUri()));
         } catch (GeneralSecurityException | SecurityException e) {
             // The JDK's text can contain a part of a password. Only its line number is repeated.
             Matcher line = LINE.matcher(String.valueOf(e.getCause()));

@@ -3,6 +3,7 @@ package io.barnabas.common.security.oauthbearer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Durations;
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.rest.RestClient;
@@ -11,7 +12,6 @@ import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -52,7 +52,7 @@ final class TokenSources {
             case "file":
                 Path file = Path.of(URI.create(url.toString()));
                 // Read each time, because another process replaces the token before it expires.
-                return () -> Files.readString(file).trim();
+                return () -> TextFiles.read(file, UTF_8).trim();
             case "http", "https":
                 return new TokenEndpoint(
                         url,

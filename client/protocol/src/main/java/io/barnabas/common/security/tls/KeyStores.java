@@ -5,7 +5,6 @@ import io.barnabas.common.config.SettingFiles;
 import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -83,7 +82,7 @@ final class KeyStores {
     private static String text(StoreConfig config) throws IOException {
         return config.certificates() != null
                 ? config.certificates().value()
-                : new String(SettingFiles.read(Path.of(config.location())), StandardCharsets.UTF_8);
+                : SettingFiles.text(Path.of(config.location()));
     }
 
     private static KeyStore fromFile(StoreConfig config) throws GeneralSecurityException, IOException {

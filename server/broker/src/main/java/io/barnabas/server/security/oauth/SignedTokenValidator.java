@@ -7,7 +7,6 @@ import io.barnabas.common.config.SettingFiles;
 import io.barnabas.common.security.oauthbearer.IdentityProvider;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
@@ -90,7 +89,7 @@ public final class SignedTokenValidator implements TokenValidator {
         }
         if ("file".equals(uri.getScheme())) {
             try {
-                String json = new String(SettingFiles.read(Path.of(uri)), StandardCharsets.UTF_8);
+                String json = SettingFiles.text(Path.of(uri));
                 return new JwksVerificationKeyResolver(new JsonWebKeySet(json).getJsonWebKeys());
             } catch (IOException e) {
                 throw ConfigException.invalidValue(URL_KEY, url, "the file cannot be read: " + e);
