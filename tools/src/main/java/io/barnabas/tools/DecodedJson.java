@@ -1,6 +1,12 @@
 package io.barnabas.tools;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,6 +15,32 @@ public final class DecodedJson {
     private static final String MAPPING = "com.fasterxml.jackson.databind.JsonMappingException";
 
     private DecodedJson() {}
+
+    /**
+     * Parses a document. A field that is there twice and text after the end are errors, because a part of the file would be ignored.
+     * Fractions keep all their digits.
+     */
+    public static JsonNode parse(String text) throws JsonProcessingException {
+        return JsonMapper.builder()
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .enable(
+                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+                        DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                .build()
+                .readTree(text);
+    }
+
+    /** Says where and why {@link #parse} has failed. */
+    public static String reason(JsonProcessingException failure) {
+        String reason = failure instanceof MismatchedInputException
+                ? "More text follows the document"
+                : failure.getOriginalMessage();
+        return reason
+                + (failure.getLocation() == null
+                        ? ""
+                        : " in line " + failure.getLocation().getLineNr()) + ".";
+    }
 
     /** @throws ToolException when it is something else */
     public static JsonNode object(JsonNode node) {
@@ -37,13 +69,13 @@ public final class DecodedJson {
 
     /** @throws ToolException when it is something else */
     public static int integer(JsonNode node) {
-        throwIfNot(node.isIntegralNumber(), "Expected `Integer` value, received " + node);
+        throwIfNot(node.isIntegralNumber() && node.canConvertToInt(), "Expected `Integer` value, received " + node);
         return node.intValue();
     }
 
     /** @throws ToolException when it is something else */
     public static long longInteger(JsonNode node) {
-        throwIfNot(node.isIntegralNumber(), "Expected `Long` value, received " + node);
+        throwIfNot(node.isIntegralNumber() && node.canConvertToLong(), "Expected `Long` value, received " + node);
         return node.longValue();
     }
 

@@ -10,7 +10,12 @@ public final class ToolException extends CommandFailure {
     private final String kafkaClass;
 
     public ToolException(String kafkaClass, String message) {
-        super(message);
+        this(kafkaClass, message, null);
+    }
+
+    /** @param hint advice for the user, or null */
+    public ToolException(String kafkaClass, String message, String hint) {
+        super(message, hint, null);
         this.kafkaClass = kafkaClass;
     }
 

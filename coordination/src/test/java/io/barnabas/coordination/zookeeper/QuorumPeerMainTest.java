@@ -1,5 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -65,5 +66,16 @@ class QuorumPeerMainTest {
         assertEquals(2182, secure.getSecureClientPortAddress().getPort());
         assertNull(plain.getSecureClientPortAddress());
         assertEquals(2181, plain.getClientPortAddress().getPort());
+    }
+
+    @Test
+    void shouldGiveZooKeeperTheSettingsOfAFileInUtf16() throws Exception {
+        String text = "# Saved on Windows\r\nclientPort=2183\r\ndataDir="
+                + dir.toString().replace('\\', '/');
+
+        QuorumPeerConfig config =
+                QuorumPeerMain.parse(Files.write(dir.resolve("zookeeper.properties"), text.getBytes(UTF_16)));
+
+        assertEquals(2183, config.getClientPortAddress().getPort());
     }
 }

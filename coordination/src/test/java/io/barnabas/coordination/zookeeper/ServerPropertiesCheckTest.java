@@ -190,4 +190,24 @@ class ServerPropertiesCheckTest {
                 .contains("needs the users of ZooKeeper. Put them into the section Server of a JAAS file"));
         assertTrue(mistake(provider + "SaslAuthenticationProvider\n").contains("is no class in libs/."));
     }
+
+    @Test
+    void shouldRefuseAByteOrderMarkBeforeASettingOrInMyid() throws IOException {
+        String beforeSetting = mistake("\uFEFFsessionRequireClientSASLAuth=true\ndataDir=DIR\nclientPort=0\n");
+        Files.writeString(Files.createDirectories(dir.resolve("data")).resolve("myid"), "\uFEFF1");
+
+        assertTrue(
+                beforeSetting.contains("D/zookeeper.properties: line 1 has an invisible byte order mark"),
+                beforeSetting);
+        assertTrue(mistake("dataDir=DIR\nclientPort=0\n").startsWith("D/data/myid has an invisible byte order mark"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16"})
+    void shouldReadLatin1AndUtf16(String encoding) throws Exception {
+        Path file = file("# M\u00FCller\ndataDir=DIR\nclientPort=0\n");
+        Files.write(file, Files.readString(file).getBytes(encoding));
+
+        assertDoesNotThrow(() -> ServerPropertiesCheck.check(file));
+    }
 }

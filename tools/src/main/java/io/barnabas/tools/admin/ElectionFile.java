@@ -2,7 +2,6 @@ package io.barnabas.tools.admin;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.tools.DecodedJson;
 import io.barnabas.tools.ToolException;
@@ -23,9 +22,9 @@ final class ElectionFile {
     static Set<TopicPartition> parse(String text) {
         JsonNode root;
         try {
-            root = new ObjectMapper().readTree(text);
+            root = DecodedJson.parse(text);
         } catch (JsonProcessingException e) {
-            throw new ToolException(OPERATION, "Replica election data is empty");
+            throw new ToolException(OPERATION, "Replica election data is empty", DecodedJson.reason(e));
         }
         JsonNode listed = DecodedJson.object(root).get("partitions");
         if (listed == null) {

@@ -15,6 +15,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Hints;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TerseException;
+import io.barnabas.tools.Times;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ public final class GetOffsetShell extends AdminTool {
             names = "--time",
             paramLabel = "TIME",
             description =
-                    "latest (-1): the end. earliest (-2): the start. max-timestamp (-3): the record with the highest timestamp. earliest-local (-4): the start on the broker's disk. latest-tiered (-5): the end in remote storage. Or ms since 1970: the first record of that time or later. A partition without such an offset is left out. Default: ${DEFAULT-VALUE}.")
+                    "latest (-1): the end. earliest (-2): the start. max-timestamp (-3): the record with the highest timestamp. earliest-local (-4): the start on the broker's disk. latest-tiered (-5): the end in remote storage. Or ms since 1970, or a time such as 2027-01-04T09:00:00Z: the first record of that time or later. A partition without such an offset is left out. Default: ${DEFAULT-VALUE}.")
     String time = "latest";
 
     @Heading("For old scripts")
@@ -151,13 +152,11 @@ public final class GetOffsetShell extends AdminTool {
         if (name >= 0) {
             return new OffsetSpec(-1 - name);
         }
-        try {
-            return new OffsetSpec(Long.parseLong(time));
-        } catch (NumberFormatException e) {
-            throw new UsageException(
-                    "Malformed time argument " + time,
-                    "give ms since 1970, or one of " + String.join(", ", NAMES) + ".");
-        }
+        return new OffsetSpec(Times.numberOrTime(time)
+                .orElseThrow(() -> new UsageException(
+                        "Malformed time argument " + time,
+                        "give ms since 1970, a time such as 2027-01-04T09:00:00Z, or one of " + String.join(", ", NAMES)
+                                + ".")));
     }
 
     private List<TopicPartition> partitions(Admin admin, PartitionFilter filter)

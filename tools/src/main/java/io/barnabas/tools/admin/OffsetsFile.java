@@ -2,7 +2,6 @@ package io.barnabas.tools.admin;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.tools.DecodedJson;
 import io.barnabas.tools.ToolException;
@@ -26,9 +25,9 @@ final class OffsetsFile {
     static Map<TopicPartition, List<Long>> parse(String text) {
         JsonNode root;
         try {
-            root = new ObjectMapper().readTree(text);
+            root = DecodedJson.parse(text);
         } catch (JsonProcessingException e) {
-            throw new ToolException(OPERATION, "The input string is not a valid JSON");
+            throw new ToolException(OPERATION, "The input string is not a valid JSON", DecodedJson.reason(e));
         }
         if (root.isMissingNode()) {
             throw new ToolException(OPERATION, "The input string is not a valid JSON");

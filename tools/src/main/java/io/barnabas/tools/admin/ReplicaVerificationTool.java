@@ -14,6 +14,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.RecordLimits;
 import io.barnabas.tools.SharedHelp;
+import io.barnabas.tools.Times;
 import io.barnabas.tools.TopicFilter;
 import io.barnabas.tools.compacted.CompactedVerifier;
 import java.io.IOException;
@@ -26,7 +27,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code kafka-replica-verification.sh}: compares the replicas of partitions until it is stopped, or those of compacted topics once. */
 @Command(
@@ -61,9 +64,10 @@ public final class ReplicaVerificationTool extends AdminTool {
 
     @Option(
             names = "--time",
-            paramLabel = "MS",
+            paramLabel = "TIME",
+            converter = StartTime.class,
             description =
-                    "Where to start: ms since 1970, -1 for the end of each partition, or -2 for its start. Default: ${DEFAULT-VALUE}.")
+                    "Where to start: ms since 1970, a time such as 2027-01-04T09:00:00Z, -1 for the end of each partition, or -2 for its start. Default: ${DEFAULT-VALUE}.")
     long time = -1;
 
     @Option(
@@ -201,5 +205,13 @@ public final class ReplicaVerificationTool extends AdminTool {
                 .map(broker -> new ReplicaReader(broker, partitions.get(broker.id()), ids, fetchBytes, maxWaitMs))
                 .toList();
         return new ReplicaVerifier(readers, offsets, reportIntervalMs, out, err);
+    }
+
+    static final class StartTime implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            return Times.numberOrTime(text)
+                    .orElseThrow(() -> new TypeConversionException("'" + text + "' is neither a number nor a time"));
+        }
     }
 }

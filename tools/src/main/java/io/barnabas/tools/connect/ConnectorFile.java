@@ -1,12 +1,14 @@
 package io.barnabas.tools.connect;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
+import io.barnabas.tools.DecodedJson;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
@@ -26,9 +28,16 @@ final class ConnectorFile {
      *
      * @param folder the connectors for files read and write their files here, unless the path is absolute
      */
-    static Map<String, String> read(Path path, Path folder) throws IOException {
-        String text = Files.readString(path);
-        Map<String, String> settings = text.stripLeading().startsWith("{") ? json(path, text) : properties(text);
+    static Map<String, String> read(Path path, Path folder) {
+        Map<String, String> settings;
+        try {
+            String text = TextFiles.read(path, UTF_8);
+            settings = text.stripLeading().startsWith("{") ? json(path, text) : properties(path, text);
+        } catch (InvalidTextException e) {
+            throw new TerseException(e.getMessage());
+        } catch (IOException e) {
+            throw new TerseException(path + " cannot be read: " + e);
+        }
         String connector = settings.get("connector.class");
         if (connector == null) {
             throw new TerseException(path + " has no connector.class, which every connector needs.");
@@ -40,9 +49,8 @@ final class ConnectorFile {
         return settings;
     }
 
-    private static Map<String, String> properties(String text) throws IOException {
-        Properties properties = new Properties();
-        properties.load(new StringReader(text));
+    private static Map<String, String> properties(Path path, String text) throws IOException {
+        Properties properties = TextFiles.properties(path.toString(), text);
         Map<String, String> settings = new TreeMap<>();
         properties
                 .stringPropertyNames()
@@ -52,16 +60,21 @@ final class ConnectorFile {
 
     private static Map<String, String> json(Path path, String text) {
         try {
-            JsonNode object = new ObjectMapper().readTree(text);
+            JsonNode object = DecodedJson.parse(text);
             JsonNode config = object.path("config").isObject() ? object.get("config") : object;
             Map<String, String> settings = new TreeMap<>();
-            config.properties()
-                    .forEach(field ->
-                            settings.put(field.getKey(), field.getValue().asText()));
+            for (Map.Entry<String, JsonNode> field : config.properties()) {
+                JsonNode value = field.getValue();
+                if (value.isContainerNode()) {
+                    throw new TerseException(path + ": the value of " + field.getKey() + " is an "
+                            + (value.isArray() ? "array" : "object") + ", but Connect takes only strings."
+                            + " Write a list as \"a,b\", and other JSON inside a string.");
+                }
+                settings.put(field.getKey(), value.isNull() ? null : value.asText());
+            }
             return settings;
         } catch (JsonProcessingException e) {
-            throw new TerseException(path + " is not valid JSON: " + e.getOriginalMessage() + " in line "
-                    + e.getLocation().getLineNr() + ".");
+            throw new TerseException(path + " is not valid JSON: " + DecodedJson.reason(e));
         }
     }
 }

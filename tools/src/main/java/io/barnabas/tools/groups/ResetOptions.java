@@ -31,7 +31,7 @@ final class ResetOptions {
     @Option(
             names = "--to-datetime",
             paramLabel = "TIME",
-            description = "The first record since a time such as 2026-09-21T14:13:22.000. It is UTC unless a zone"
+            description = "The first record since a time such as 2026-09-21T14:13:22. It is UTC unless a zone"
                     + " such as +02:00 follows.")
     String toDateTime;
 

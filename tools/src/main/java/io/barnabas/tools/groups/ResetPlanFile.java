@@ -1,10 +1,11 @@
 package io.barnabas.tools.groups;
 
 import io.barnabas.cli.UsageException;
+import io.barnabas.common.TextFiles;
+import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.common.TopicPartition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,68 +56,76 @@ final class ResetPlanFile {
      * @throws GroupCommandException when the file cannot be read or understood
      */
     static Map<String, Map<TopicPartition, Long>> read(String file, List<String> groups) {
-        List<String> lines = lines(file);
-        boolean oneGroup = groups.size() == 1 && isWithoutGroup(file, lines);
+        Map<Integer, List<String>> rows = rows(file);
+        boolean oneGroup = groups.size() == 1 && rows.values().iterator().next().size() <= COLUMNS;
+        return plans(file, rows, oneGroup ? groups.get(0) : null);
+    }
+
+    /** The offsets in a file without a column for the group. */
+    static Map<TopicPartition, Long> read(String file) {
+        return plans(file, rows(file), "").get("");
+    }
+
+    /** @param group the group of all rows, or null if they name theirs */
+    private static Map<String, Map<TopicPartition, Long>> plans(
+            String file, Map<Integer, List<String>> rows, String group) {
         Map<String, Map<TopicPartition, Long>> plans = new TreeMap<>();
-        for (int i = 0; i < lines.size(); i++) {
-            List<String> fields = fields(lines.get(i));
-            Place place = new Place(file, i + 1, oneGroup);
-            if (oneGroup) {
-                fields.add(0, groups.get(0));
+        rows.forEach((line, fields) -> {
+            String place = "line " + line + " of " + file;
+            String hint = place + " should be " + (group == null ? "group," : "") + "topic,partition,offset.";
+            int first = group == null ? 1 : 0;
+            if (fields.size() != first + COLUMNS) {
+                throw GroupCommandException.of(
+                        MISMATCHED + "Expected " + (first + COLUMNS) + " values, found " + fields.size(), null, hint);
             }
-            TopicPartition partition = new TopicPartition(text(fields, 1), (int) number(text(fields, 2), "int", place));
-            long offset = number(text(fields, COLUMNS), "long", place);
+            TopicPartition partition =
+                    new TopicPartition(fields.get(first).strip(), (int) number(fields.get(first + 1), "int", hint));
+            long offset = number(fields.get(first + 2), "long", hint);
             if (offset < 0) {
-                throw new UsageException("Invalid negative offset");
+                throw new UsageException("Invalid negative offset", hint);
             }
-            plans.computeIfAbsent(text(fields, 0), group -> new TreeMap<>()).put(partition, offset);
-        }
+            Long earlier = plans.computeIfAbsent(group == null ? fields.get(0) : group, name -> new TreeMap<>())
+                    .put(partition, offset);
+            if (earlier != null && earlier != offset) {
+                throw new UsageException(
+                        "Two offsets for partition " + partition,
+                        place + " has " + offset + ", and an earlier line has " + earlier + ".");
+            }
+        });
         return plans;
     }
 
-    private static List<String> lines(String file) {
-        String text;
+    /** The values of each line by its number, at least one line. Empty lines are left out, also those that a spreadsheet writes as commas. */
+    private static Map<Integer, List<String>> rows(String file) {
+        List<String> lines;
         try {
-            text = Files.readString(Path.of(file), StandardCharsets.UTF_8);
+            lines = TextFiles.read(Path.of(file), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } catch (InvalidTextException e) {
+            throw GroupCommandException.of("java.io.IOException: Unable to read file " + e.getMessage(), null, null);
         } catch (IOException e) {
             throw GroupCommandException.of(
                     "java.io.IOException: Unable to read file " + file,
                     null,
                     "--from-file names the file that --export wrote; check its name and rights.");
         }
-        if (text.isEmpty()) {
+        Map<Integer, List<String>> rows = new TreeMap<>();
+        for (int i = 0; i < lines.size(); i++) {
+            List<String> fields = fields(lines.get(i));
+            if (!fields.stream().allMatch(String::isBlank)) {
+                rows.put(i + 1, fields);
+            }
+        }
+        if (rows.isEmpty()) {
             throw GroupCommandException.of(
                     MISMATCHED + "No content to map due to end-of-input", null, "the file " + file + " is empty.");
         }
-        List<String> lines = new ArrayList<>(List.of(text.split("\n")));
-        lines.replaceAll(line -> line.endsWith("\r") ? line.substring(0, line.length() - 1) : line);
-        return lines;
+        return rows;
     }
 
-    private static boolean isWithoutGroup(String file, List<String> lines) {
-        if (lines.isEmpty()) {
-            return false;
-        }
-        List<String> fields = fields(lines.get(0));
-        try {
-            fields.add(0, "");
-            number(text(fields, 2), "int", new Place(file, 1, true));
-            number(text(fields, COLUMNS), "long", new Place(file, 1, true));
-            return fields.size() <= COLUMNS + 1;
-        } catch (GroupCommandException e) {
-            // Then it has the other format or none, which the parser will find out.
-            return false;
-        }
-    }
-
-    /** The position of a value in the file. */
-    private record Place(String file, int line, boolean oneGroup) {}
-
-    private static long number(String word, String type, Place place) {
+    private static long number(String word, String type, String hint) {
         String trimmed = word.trim();
-        if (trimmed.isEmpty()) {
-            return 0;
-        }
         try {
             return type.equals("int") ? Integer.parseInt(trimmed) : Long.parseLong(trimmed);
         } catch (NumberFormatException e) {
@@ -124,13 +133,8 @@ final class ResetPlanFile {
                     INVALID + "Cannot deserialize value of type `" + type + "` from String \"" + word
                             + "\": not a valid `" + type + "` value",
                     null,
-                    "line " + place.line() + " of " + place.file() + " should be " + (place.oneGroup() ? "" : "group,")
-                            + "topic,partition,offset.");
+                    hint);
         }
-    }
-
-    private static String text(List<String> fields, int index) {
-        return index < fields.size() ? fields.get(index) : "";
     }
 
     /** The values of a line, which may be quoted; a quote inside quotes is doubled. */

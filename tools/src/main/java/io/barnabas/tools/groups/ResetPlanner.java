@@ -120,10 +120,10 @@ final class ResetPlanner {
             return withinLog(shifted(currentOffsets.of(group), partitions));
         }
         if (options.toDateTime != null) {
-            return atTime(partitions, Times.ofDateTime(options.toDateTime));
+            return atTime(partitions, ResetTimes.ofDateTime(options.toDateTime));
         }
         if (options.byDuration != null) {
-            return atTime(partitions, Times.before(options.byDuration));
+            return atTime(partitions, ResetTimes.before(options.byDuration));
         }
         if (options.fromFile != null) {
             return fromFile(group);

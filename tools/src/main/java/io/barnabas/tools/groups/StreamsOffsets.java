@@ -3,20 +3,14 @@ package io.barnabas.tools.groups;
 import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /** Computes the offsets at which an application starts again. */
 final class StreamsOffsets {
-    private static final String PARSE_EXCEPTION = "java.text.ParseException: ";
-    private static final int COLUMNS = 3;
 
     private final Cluster cluster;
     private final String group;
@@ -47,15 +41,15 @@ final class StreamsOffsets {
             return withinLog(partitions, wanted);
         }
         if (options.toDateTime != null) {
-            return atTime(partitions, explained(() -> Times.ofDateTime(options.toDateTime)));
+            return atTime(partitions, explained(() -> ResetTimes.ofDateTime(options.toDateTime)));
         }
         if (options.byDuration != null) {
-            return atTime(partitions, Times.before(options.byDuration));
+            return atTime(partitions, ResetTimes.before(options.byDuration));
         }
         if (options.fromFile != null) {
             // Partitions that the file does not name stay where they are.
             Map<TopicPartition, Long> wanted = current(partitions);
-            explained(() -> read(options.fromFile)).forEach(wanted::replace);
+            explained(() -> ResetPlanFile.read(options.fromFile)).forEach(wanted::replace);
             return withinLog(partitions, wanted);
         }
         return cluster.offsets(partitions, OffsetSpec.EARLIEST);
@@ -114,37 +108,5 @@ final class StreamsOffsets {
             }
         }
         return wanted;
-    }
-
-    /** Reads lines of {@code topic,partition,offset}. */
-    static Map<TopicPartition, Long> read(String file) {
-        List<String> lines;
-        try {
-            lines = Files.readAllLines(Path.of(file));
-        } catch (IOException e) {
-            throw GroupCommandException.of("java.io.IOException: Unable to read file " + file, null, null);
-        }
-        if (lines.isEmpty()) {
-            throw GroupCommandException.of(
-                    PARSE_EXCEPTION + "Error parsing reset plan CSV file. It is empty,", null, null);
-        }
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (String line : lines) {
-            String[] columns = line.split(",", -1);
-            try {
-                if (columns.length == COLUMNS) {
-                    TopicPartition partition = new TopicPartition(columns[0], Integer.parseInt(columns[1]));
-                    offsets.put(partition, Long.parseLong(columns[2]));
-                    continue;
-                }
-            } catch (NumberFormatException e) {
-                // The message below says what is expected.
-            }
-            throw GroupCommandException.of(
-                    PARSE_EXCEPTION + "Reset plan CSV file is not following the format `TOPIC,PARTITION,OFFSET`.",
-                    null,
-                    "the line is: " + line);
-        }
-        return offsets;
     }
 }

@@ -2,7 +2,6 @@ package io.barnabas.tools.reassign;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.clients.admin.TopicPartitionReplica;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.tools.DecodedJson;
@@ -34,7 +33,7 @@ public record ReassignmentFile(List<Move> moves, Map<TopicPartitionReplica, Stri
     static ReassignmentFile parse(String text) {
         JsonNode root;
         try {
-            root = new ObjectMapper().readTree(text);
+            root = DecodedJson.parse(text);
         } catch (JsonProcessingException e) {
             throw new ToolException(OPERATION, e.getMessage());
         }
@@ -83,9 +82,9 @@ public record ReassignmentFile(List<Move> moves, Map<TopicPartitionReplica, Stri
     static List<String> topics(String text) {
         JsonNode root;
         try {
-            root = new ObjectMapper().readTree(text);
+            root = DecodedJson.parse(text);
         } catch (JsonProcessingException e) {
-            throw new ToolException(OPERATION, "The input string is not a valid JSON");
+            throw new ToolException(OPERATION, "The input string is not a valid JSON", DecodedJson.reason(e));
         }
         throwIfOtherVersion(DecodedJson.object(root));
         List<String> topics = new ArrayList<>();

@@ -7,10 +7,9 @@ import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.metadata.TopicNames;
 import io.barnabas.storage.tier.StoreSettings;
 import io.barnabas.tools.SharedHelp;
+import io.barnabas.tools.Times;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -318,14 +317,12 @@ final class TopicBackupOptions {
     }
 
     long untilMs() {
-        try {
-            return until == null
-                    ? RestorePoint.NO_CUT
-                    : OffsetDateTime.parse(until).toInstant().toEpochMilli();
-        } catch (DateTimeParseException | ArithmeticException e) {
-            throw new UsageException(
-                    "--until needs a time with its zone, such as 2027-01-04T09:00:00Z or 2027-01-04T10:00:00+01:00");
-        }
+        return until == null
+                ? RestorePoint.NO_CUT
+                : Times.zoned(until)
+                        .orElseThrow(
+                                () -> new UsageException(
+                                        "--until needs a time with its zone, such as 2027-01-04T09:00:00Z or 2027-01-04T10:00:00+01:00"));
     }
 
     long keepMs() {

@@ -2,6 +2,7 @@ package io.barnabas.tools.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.tools.Tool;
@@ -43,5 +44,35 @@ class OffsetsFileTest {
         ToolException failure = assertThrows(ToolException.class, () -> OffsetsFile.parse(text));
 
         assertEquals(expected, Tool.kafkaText(failure));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 18446744073709551615, `Long` value",
+        "4294967296, 1, `Integer` value",
+        "0, 1.5, `Long` value",
+        "0, 1e3, `Long` value"
+    })
+    void shouldRefuseANumberThatDoesNotFit(String partition, String offset, String expected) {
+        String text = "{\"partitions\":[{\"topic\":\"t\",\"partition\":" + partition + ",\"offset\":" + offset + "}]}";
+
+        assertTrue(assertThrows(ToolException.class, () -> OffsetsFile.parse(text))
+                .getMessage()
+                .startsWith("Expected " + expected));
+    }
+
+    @Test
+    void shouldRefuseAFileOfWhichAPartWouldBeIgnored() {
+        String twoFiles = "{\"partitions\":[]}\n{\"partitions\":[]}";
+        String twoFields = "{\"partitions\":[],\n\"partitions\":[]}";
+
+        assertEquals(
+                "More text follows the document in line 2.",
+                assertThrows(ToolException.class, () -> OffsetsFile.parse(twoFiles))
+                        .hint());
+        assertEquals(
+                "Duplicate field 'partitions' in line 2.",
+                assertThrows(ToolException.class, () -> OffsetsFile.parse(twoFields))
+                        .hint());
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.tools.connect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -19,12 +20,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectorCommandTest {
     private static final String RUNS =
@@ -153,6 +157,28 @@ class ConnectorCommandTest {
 
         assertEquals(0, exitCode("status"));
         assertEquals(2, exitCode("status"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[\"password\"]", "{\"a\":1}"})
+    void shouldRefuseAValueThatIsNoString(String value) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("c.json"), "{\"connector.class\":\"A\",\"column.exclude.list\":" + value + "}");
+
+        assertFalse(run("load", "source", file.toString()));
+
+        assertTrue(err.toString(StandardCharsets.UTF_8).startsWith(file + ": the value of column.exclude.list is an "));
+    }
+
+    @Test
+    void shouldKeepNullAndTheDigitsOfANumberInUtf16() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("c.json"), "{\"connector.class\":\"A\",\"a\":null,\"b\":1.10}", StandardCharsets.UTF_16);
+
+        Map<String, String> settings = ConnectorFile.read(file, folder);
+
+        assertNull(settings.get("a"));
+        assertEquals("1.10", settings.get("b"));
     }
 
     private boolean run(String... arguments) {

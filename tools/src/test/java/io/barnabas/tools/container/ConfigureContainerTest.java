@@ -255,6 +255,29 @@ class ConfigureContainerTest {
     }
 
     @Test
+    void shouldRefuseAByteOrderMarkBeforeAMountedSetting() throws IOException {
+        mount("/mnt/shared/config/server.properties", "\uFEFFauthorizer.class.name=a.B");
+        assertRefused(
+                "KAFKA_ZOOKEEPER_CONNECT=zk:2181",
+                inContainer("/mnt/shared/config/server.properties") + ": line 1 has an invisible byte order mark");
+
+        mount("/conf/zoo.cfg", "# one\n\uFEFFsessionRequireClientSASLAuth=true");
+        assertRefused("ZOO_SERVER_ID=2", inContainer("/conf/zoo.cfg") + ": line 2 has an invisible byte order mark");
+    }
+
+    @Test
+    void shouldSkipAByteOrderMarkInTheFileOfAVariableUnlessKeysAreDerivedFromIt() throws IOException {
+        String file =
+                Files.writeString(folder.resolve("secret"), "\uFEFFs3cret\r\n").toString();
+
+        Variables variables = new Variables(
+                Map.of("KAFKA_ZOOKEEPER_PASSWORD_FILE", file, "KAFKA_PASSWORD_ENCODER_SECRET_FILE", file));
+
+        assertEquals("s3cret", variables.get("KAFKA_ZOOKEEPER_PASSWORD"));
+        assertEquals("\uFEFFs3cret", variables.get("KAFKA_PASSWORD_ENCODER_SECRET"));
+    }
+
+    @Test
     void shouldJoinTheLinesOfASettingInAMountedFile() throws IOException {
         // Given
         Path mounted = inContainer("/conf/server.properties");

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ResetPlanFileTest {
     private static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
@@ -85,5 +87,46 @@ class ResetPlanFileTest {
         assertTrue(missing.getMessage().startsWith("java.io.IOException: Unable to read file "));
         String negative = file("orders,0,-1\n");
         assertThrows(UsageException.class, () -> read(negative, "g"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\uFEFForders,0,3\r\n\r\n",
+                "\norders,0,3\n,,\n \n",
+                "orders,0,3\rorders,0,3\r",
+                " orders , 0 ,\"3\""
+            })
+    void shouldReadAFileAsPeopleSaveIt(String text) throws IOException {
+        assertEquals(Map.of("g", Map.of(ORDERS_0, 3L)), read(file(text), "g"));
+        assertEquals(Map.of(ORDERS_0, 3L), ResetPlanFile.read(file(text)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "orders,1,",
+                "orders,1",
+                "orders,,5",
+                "orders,1,1,234",
+                "orders,1,1.5E+06",
+                "orders,4294967296,1",
+                "orders,1,18446744073709551615"
+            })
+    void shouldRefuseALineWithoutExactlyOneOffset(String line) throws IOException {
+        String file = file("orders,0,3\n\n" + line);
+
+        assertEquals(
+                "line 3 of " + file + " should be topic,partition,offset.",
+                assertThrows(GroupCommandException.class, () -> read(file, "g")).hint());
+    }
+
+    @Test
+    void shouldRefuseTwoOffsetsForOnePartition() throws IOException {
+        String file = file("orders,0,3\norders,0,4\n");
+
+        assertEquals(
+                "Two offsets for partition orders-0",
+                assertThrows(UsageException.class, () -> read(file, "g")).getMessage());
     }
 }

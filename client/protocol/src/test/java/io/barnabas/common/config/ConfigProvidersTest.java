@@ -101,4 +101,16 @@ class ConfigProvidersTest {
 
         assertEquals("bob", resolve("${file:" + allowed + "/link/../secrets.properties:user}"));
     }
+
+    @Test
+    void shouldSkipAByteOrderMarkExceptInASecretFromWhichKeysAreDerived() throws IOException {
+        Files.writeString(dir.resolve("secrets.properties"), "\uFEFFuser=ann\n");
+        Files.writeString(dir.resolve("rack"), "\uFEFFzone-1");
+        Files.writeString(dir.resolve("secret"), "\uFEFFs3cret");
+        settings.put("password.encoder.secret", "${dir:" + dir + ":secret}");
+
+        assertEquals("ann", resolve("${file:" + dir.resolve("secrets.properties") + ":user}"));
+        assertEquals("zone-1", resolve("${dir:" + dir + ":rack}"));
+        assertEquals("\uFEFFs3cret", ConfigProviders.resolve(settings).get("password.encoder.secret"));
+    }
 }

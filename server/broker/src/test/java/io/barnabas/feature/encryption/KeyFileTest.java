@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyFileTest {
     private static final byte[] KEY = KeyWrap.newKey(new Random(1));
@@ -153,5 +155,20 @@ class KeyFileTest {
 
     private String mode() throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void shouldKeepItsKeysWhenAnEditorAddsAByteOrderMark(String encoding) throws IOException {
+        // Given
+        KeyFile.create(file);
+        Wrapped old = keys.wrap(KEY);
+        Files.write(file, ("\uFEFF" + Files.readString(file)).getBytes(encoding));
+
+        // When
+        KeyFile.addKey(file);
+
+        // Then
+        assertArrayEquals(KEY, keys.unwrap(old));
     }
 }

@@ -46,6 +46,13 @@ class PropertiesFileTest {
         assertEquals("Missing value for key log.dirs (--override takes key=value)", refused.getMessage());
     }
 
+    @Test
+    void shouldRefuseAByteOrderMarkBeforeASetting() throws IOException {
+        Path file = Files.writeString(directory.resolve("a.properties"), "\uFEFFauthorizer.class.name=a.B\n");
+
+        assertTrue(refused(file).contains(file + ": line 1 has an invisible byte order mark"), refused(file));
+    }
+
     private static String refused(Path file) {
         return assertThrows(ConfigException.class, () -> PropertiesFile.read(file, List.of()))
                 .getMessage();

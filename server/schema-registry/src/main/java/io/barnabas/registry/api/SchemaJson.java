@@ -51,9 +51,9 @@ final class SchemaJson {
                 tags(request.path("schemaTagsToRemove")),
                 request.path("propagateSchemaTags").asBoolean());
         // A change of tags must reach the latest version, even if an older one has the same tags.
-        int version = request.path("version")
-                .asInt(tags.toAdd().isEmpty() && tags.toRemove().isEmpty() ? 0 : Schemas.LATEST);
-        return new NewSchema(content, request.path("id").asInt(-1), version, call.flag("normalize"), tags);
+        int version = integer(
+                request, "version", tags.toAdd().isEmpty() && tags.toRemove().isEmpty() ? 0 : Schemas.LATEST);
+        return new NewSchema(content, integer(request, "id", -1), version, call.flag("normalize"), tags);
     }
 
     /**
@@ -71,15 +71,32 @@ final class SchemaJson {
         return new NewSchema(
                 old.withContract(contract),
                 -1,
-                request.path("newVersion").asInt(next),
+                integer(request, "newVersion", next),
                 false,
                 new TagChanges(tags(request.path("tagsToAdd")), tags(request.path("tagsToRemove")), false));
+    }
+
+    /** Jackson's {@code asInt} would turn the id 4294967297 into 1, and the version 1.9 into 1. */
+    private static int integer(JsonNode object, String name, int ifMissing) {
+        if (!object.hasNonNull(name)) {
+            return ifMissing;
+        }
+        JsonNode value = object.get(name);
+        try {
+            return value.canConvertToExactIntegral() && value.canConvertToInt()
+                    ? value.intValue()
+                    : Integer.parseInt(value.asText().strip());
+        } catch (NumberFormatException e) {
+            throw new RegistryException(
+                    RegistryError.INVALID_SCHEMA,
+                    "The field " + name + " must be a whole number up to " + Integer.MAX_VALUE);
+        }
     }
 
     private static List<SchemaReference> references(JsonNode array) {
         List<SchemaReference> references = new ArrayList<>(array.size());
         for (JsonNode reference : array) {
-            int version = reference.path("version").asInt();
+            int version = integer(reference, "version", 0);
             if (!reference.hasNonNull("name")
                     || !reference.hasNonNull("subject")
                     || version < 1 && version != Schemas.LATEST) {

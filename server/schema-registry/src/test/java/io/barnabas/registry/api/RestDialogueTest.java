@@ -218,6 +218,10 @@ class RestDialogueTest extends Dialogues {
                   422 {"error_code":42205,"message":"Subject m is not in read-write mode"}
                 POST /subjects/m/versions {USER2,"id":1}
                   422 {"error_code":42205,"message":"Overwrite new schema with id 1 is not permitted."}
+                POST /subjects/m/versions {OTHER,"id":4294967366,"version":9}
+                  422 {"error_code":42201,"message":"The field id must be a whole number up to 2147483647"}
+                POST /subjects/m/versions {OTHER,"id":70,"version":9.5}
+                  422 {"error_code":42201,"message":"The field version must be a whole number up to 2147483647"}
                 POST /subjects/m/versions {OTHER,"id":70,"version":9}
                   200 {"id":70}
                 DELETE /mode/m

@@ -15,10 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
 import org.apache.kafka.common.security.JaasContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JaasConfigTest {
     private static final String KEY = "sasl.jaas.config";
@@ -149,5 +152,34 @@ class JaasConfigTest {
         assertFalse(message.contains("secret"), message);
         System.setProperty(JaasConfig.FILE_PROPERTY, "/no/such/file");
         assertThrows(ConfigException.class, () -> JaasConfig.section("KafkaClient"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void shouldFindSectionsAfterByteOrderMarks(String encoding) throws IOException {
+        // Given
+        String text =
+                "\uFEFFKafkaServer { a.B required user=\"M\u00FCller\"; };\r\n\uFEFF// two\r\nClient { c.D required; };";
+        System.setProperty(
+                JaasConfig.FILE_PROPERTY,
+                Files.write(folder.resolve("jaas.conf"), text.getBytes(encoding))
+                        .toString());
+
+        try {
+            // When
+            JaasConfig.skipMarksInJvm();
+
+            // Then
+            assertEquals(
+                    Map.of("user", "M\u00FCller"),
+                    JaasConfig.section("KafkaServer").orElseThrow().options());
+            assertEquals(
+                    "c.D",
+                    Configuration.getConfiguration()
+                            .getAppConfigurationEntry("Client")[0]
+                            .getLoginModuleName());
+        } finally {
+            Configuration.setConfiguration(null);
+        }
     }
 }
