@@ -31,6 +31,8 @@ public final class TextFiles {
     /** Marks at the start of a line, where {@code cat a b} leaves the mark of b. In Latin-1, the UTF-8 mark is three characters. */
     private static final String MARKS = "(?<![^\r\n])[ \t]*+(?:\uFEFF|\u00EF\u00BB\u00BF)++";
 
+    private static final int LOWEST_START_OF_MARK = 0xEF;
+
     private TextFiles() {}
 
     /** The content of a file is not the text that it must be. The message names the file, the line and the cause, and quotes nothing. */
@@ -64,8 +66,7 @@ public final class TextFiles {
 
     /** Removes the marks from content for a parser that accepts any bytes. UTF-16 becomes UTF-8, and all other bytes stay. */
     public static byte[] cleaned(String name, byte[] content) throws IOException {
-        boolean isUtf16 =
-                !charsetOf(marked().setByteArray(content).get(), UTF_8).equals(UTF_8);
+        boolean isUtf16 = !charsetOf(content, UTF_8).equals(UTF_8);
         return decode(name, content, ISO_8859_1).getBytes(isUtf16 ? UTF_8 : ISO_8859_1);
     }
 
@@ -132,7 +133,7 @@ public final class TextFiles {
             return InputStream.nullInputStream();
         }
         start.unread(first);
-        if (first < ByteOrderMark.UTF_8.get(0)) {
+        if (first < LOWEST_START_OF_MARK) {
             return start;
         }
         BOMInputStream rest = marked().setInputStream(start).get();
@@ -146,24 +147,29 @@ public final class TextFiles {
     }
 
     private static String withMarks(String name, byte[] content, Charset ofKind) throws IOException {
-        try (BOMInputStream in = marked().setByteArray(content).get()) {
-            Charset charset = charsetOf(in, ofKind);
-            ByteBuffer bytes = ByteBuffer.wrap(content);
-            try {
-                return charset.newDecoder().decode(bytes).toString();
-            } catch (CharacterCodingException e) {
-                String before = new String(content, 0, bytes.position(), charset);
-                throw new InvalidTextException(
-                        name,
-                        "line " + lineAt(before, before.length()) + " is not valid " + charset
-                                + ". Save the file as UTF-8.");
-            }
+        Charset charset = charsetOf(content, ofKind);
+        ByteBuffer bytes = ByteBuffer.wrap(content);
+        try {
+            return charset.newDecoder().decode(bytes).toString();
+        } catch (CharacterCodingException e) {
+            String before = new String(content, 0, bytes.position(), charset);
+            throw new InvalidTextException(
+                    name,
+                    "line " + lineAt(before, before.length()) + " is not valid " + charset
+                            + ". Save the file as UTF-8.");
         }
     }
 
     private static BOMInputStream.Builder marked() {
         return BOMInputStream.builder()
                 .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE);
+    }
+
+    private static Charset charsetOf(byte[] content, Charset ofKind) throws IOException {
+        // Most files have no mark, and loading the library's classes would slow down the start of each command.
+        return content.length == 0 || Byte.toUnsignedInt(content[0]) < LOWEST_START_OF_MARK
+                ? ofKind
+                : charsetOf(marked().setByteArray(content).get(), ofKind);
     }
 
     private static Charset charsetOf(BOMInputStream in, Charset ofKind) throws IOException {

@@ -72,6 +72,19 @@ class ConnectDefaultsIT {
     }
 
     @Test
+    void shouldRefuseAByteOrderMarkOnlyBeforeASetting() throws IOException {
+        assertEquals("a", settings("\uFEFF# One", "group.id=a").getProperty("group.id"));
+
+        Path file = Installation.write(work.resolve("worker.properties"), "group.id=a", "\uFEFF" + LOGIN);
+        List<String> command =
+                List.of(work.resolve("bin/connect-distributed.sh").toString(), file.toString());
+        try (RunningProcess process = RunningProcess.start("connect", work, Map.of(), command)) {
+            assertEquals(2, process.awaitExit(Duration.ofSeconds(30)), process::transcript);
+            assertTrue(process.transcript().contains(": line 2 has an invisible byte order mark"), process::transcript);
+        }
+    }
+
+    @Test
     void shouldEscapeTheFoldersOfPlugins() throws IOException {
         Path tables = Files.createDirectories(work.resolve(USER_DATA).resolve("barnabas/components/tables"));
 
