@@ -35,7 +35,7 @@ public record ReassignmentFile(List<Move> moves, Map<TopicPartitionReplica, Stri
         try {
             root = DecodedJson.parse(text);
         } catch (JsonProcessingException e) {
-            throw new ToolException(OPERATION, e.getMessage());
+            throw new ToolException(OPERATION, e.getMessage(), DecodedJson.reason(e));
         }
         throwIfOtherVersion(DecodedJson.object(root));
         ReassignmentFile file = new ReassignmentFile(new ArrayList<>(), new LinkedHashMap<>());
