@@ -1,6 +1,9 @@
 package io.barnabas.cli;
 
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -27,6 +30,11 @@ public abstract class BaseCommand implements Callable<Integer> {
 
     /** Starts every line of advice. */
     public static final String HINT = "Hint: ";
+
+    // The types of files in the mode of stat(2).
+    private static final int S_IFMT = 0xF000;
+    private static final int S_IFREG = 0x8000;
+    private static final int S_IFCHR = 0x2000;
 
     static {
         // Picocli would load the classes of these packages at every start. No command has an option of such a type.
@@ -55,9 +63,24 @@ public abstract class BaseCommand implements Callable<Integer> {
     /** Runs the command from {@code main}, flushes its output and exits with its exit code. */
     public static void exit(BaseCommand command, String[] args) {
         int exitCode = command.run(args);
-        command.out.flush();
+        // checkError flushes.
+        if (command.out.checkError() && exitCode != FAILURE && isOutputStored()) {
+            command.err.println("The output could not be written, so it is incomplete. Is the disk full?");
+            exitCode = FAILURE;
+        }
         command.err.flush();
         System.exit(exitCode);
+    }
+
+    /** Whether standard output is a file or a device. It is no failure if the reader of a pipe, such as {@code head}, has closed it. */
+    private static boolean isOutputStored() {
+        try {
+            int type = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & S_IFMT;
+            return type == S_IFREG || type == S_IFCHR;
+        } catch (IOException | UnsupportedOperationException e) {
+            // Windows does not tell.
+            return false;
+        }
     }
 
     /** Runs the command and returns its exit code. */
@@ -92,7 +115,7 @@ public abstract class BaseCommand implements Callable<Integer> {
             return last.<Callable<Integer>>getCommand().call();
         } catch (UsageException e) {
             printMistake(e, last.getCommandSpec());
-            return exitCodeAfter(e);
+            return FAILURE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return FAILURE;
@@ -138,11 +161,6 @@ public abstract class BaseCommand implements Callable<Integer> {
     /** The answer to an option with {@code versionHelp}. */
     protected String version() {
         return BaseCommand.class.getPackage().getImplementationVersion();
-    }
-
-    /** The exit code after a usage error. Some of Apache's commands succeed. */
-    protected int exitCodeAfter(UsageException mistake) {
-        return FAILURE;
     }
 
     /** The options on the command line, for checks of their combinations. */

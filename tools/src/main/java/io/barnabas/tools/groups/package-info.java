@@ -1,6 +1,6 @@
 /**
- * {@code kafka-consumer-groups.sh}: lists and describes groups, and resets their offsets. Output, streams and exit
- * codes are identical to those of Apache Kafka 3.9, because scripts read them. Additional advice goes to standard
+ * {@code kafka-consumer-groups.sh}: lists and describes groups, and resets their offsets. Output and streams
+ * are identical to those of Apache Kafka 3.9, because scripts read them. Additional advice goes to standard
  * error.
  *
  * <p>Groups of the type Consumer, {@code kafka-share-groups.sh} and {@code kafka-groups.sh} follow Apache Kafka 4.4.
