@@ -3,10 +3,12 @@ package io.barnabas.common;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
+import java.io.SequenceInputStream;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -32,6 +34,8 @@ public final class TextFiles {
     private static final String MARKS = "(?<![^\r\n])[ \t]*+(?:\uFEFF|\u00EF\u00BB\u00BF)++";
 
     private static final int LOWEST_START_OF_MARK = 0xEF;
+
+    private static final int LONGEST_MARK = 3;
 
     private TextFiles() {}
 
@@ -123,27 +127,46 @@ public final class TextFiles {
 
     /**
      * Returns a stream that skips a UTF-8 mark at the start, converts UTF-16 with a mark to UTF-8, and passes all else unchanged. This
-     * method waits for the first byte. Reading invalid UTF-16 throws a {@link CharacterCodingException}.
+     * method waits for three bytes or a line break. Reading invalid UTF-16 throws a {@link CharacterCodingException}.
      */
     public static InputStream withoutMark(InputStream in) throws IOException {
         // The search for a mark waits for three bytes, which would hold back a short first line that somebody types.
-        PushbackInputStream start = new PushbackInputStream(in);
-        int first = start.read();
-        if (first < 0) {
-            return InputStream.nullInputStream();
+        // No mark has a line break, so the search gets the input only up to there.
+        byte[] start = new byte[LONGEST_MARK];
+        int length = 0;
+        for (int next = 0; length < start.length && next != '\n' && next != '\r'; ) {
+            next = in.read();
+            if (next < 0) {
+                // A terminal reports the end only once, and would wait if it were read again.
+                return withoutMark(start, length, InputStream.nullInputStream());
+            }
+            start[length++] = (byte) next;
         }
-        start.unread(first);
-        if (first < LOWEST_START_OF_MARK) {
-            return start;
+        return withoutMark(start, length, in);
+    }
+
+    private static InputStream withoutMark(byte[] start, int length, InputStream rest) throws IOException {
+        if (Byte.toUnsignedInt(start[0]) < LOWEST_START_OF_MARK) {
+            return new SequenceInputStream(new ByteArrayInputStream(start, 0, length), rest);
         }
-        BOMInputStream rest = marked().setInputStream(start).get();
-        Charset charset = charsetOf(rest, UTF_8);
-        return charset.equals(UTF_8)
-                ? rest
-                : ReaderInputStream.builder()
-                        .setReader(new InputStreamReader(rest, charset.newDecoder()))
-                        .setCharset(UTF_8)
-                        .get();
+        BOMInputStream first = marked().setInputStream(new ByteArrayInputStream(start, 0, length))
+                .get();
+        Charset charset = charsetOf(first, UTF_8);
+        InputStream all = new SequenceInputStream(first, rest);
+        if (charset.equals(UTF_8)) {
+            return all;
+        }
+        InputStream converted = ReaderInputStream.builder()
+                .setReader(new InputStreamReader(all, charset.newDecoder()))
+                .setCharset(UTF_8)
+                .get();
+        return new FilterInputStream(converted) {
+            /** The conversion would wait until it can fill the array, and so hold back lines that have arrived. */
+            @Override
+            public int read(byte[] bytes, int from, int wanted) throws IOException {
+                return in.read(bytes, from, Math.min(wanted, Math.max(1, in.available())));
+            }
+        };
     }
 
     private static String withMarks(String name, byte[] content, Charset ofKind) throws IOException {

@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TextFiles.InvalidTextException;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.charset.CharacterCodingException;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextFilesTest {
@@ -98,13 +101,16 @@ class TextFilesTest {
                 CharacterCodingException.class, () -> streamed(HexFormat.of().parseHex("fffe610062")));
     }
 
-    @Test
-    void shouldStreamAShortFirstLineWithoutWaitingForMore() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"0a, 0a", "610a, 610a", "fc0a, fc0a", "fc610a, fc610a", "efbbbf0a, 0a", "fffefc000a00, c3bc0a"})
+    void shouldStreamAShortFirstLineWithoutWaitingForMore(String typed, String expected) throws IOException {
         try (PipedOutputStream keyboard = new PipedOutputStream();
                 InputStream in = new PipedInputStream(keyboard)) {
-            keyboard.write("a\n".getBytes(UTF_8));
+            keyboard.write(HexFormat.of().parseHex(typed));
 
-            assertEquals("a\n", new String(TextFiles.withoutMark(in).readNBytes(2), UTF_8));
+            String line = new BufferedReader(new InputStreamReader(TextFiles.withoutMark(in), ISO_8859_1)).readLine();
+
+            assertEquals(expected, HexFormat.of().formatHex((line + "\n").getBytes(ISO_8859_1)));
         }
     }
 

@@ -3,6 +3,7 @@ package io.barnabas.tools.console;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.clients.producer.ProducerRecord;
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.record.Header;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaId;
@@ -19,8 +20,9 @@ import io.barnabas.schema.serde.SchemaPrefix;
 import io.barnabas.schema.serde.SubjectNames;
 import io.barnabas.tools.ToolException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,7 +108,7 @@ final class AvroMessageReader implements MessageReader {
         AvroSubjects subjects = new AvroSubjects(registry, settings, isKey);
         Map<String, AvroSubjects.Target> targets = new HashMap<>();
         return (topic, line, headers) -> {
-            byte[] value = AvroJson.fromJson(schema.schema(), new String(line, StandardCharsets.UTF_8));
+            byte[] value = AvroJson.fromJson(schema.schema(), json(line));
             String subject = names.subject(topic, isKey, schema.schema().getFullName());
             AvroSubjects.Target target = targets.computeIfAbsent(
                     subject,
@@ -118,6 +120,19 @@ final class AvroMessageReader implements MessageReader {
                     header -> header.key().equals(isKey ? SchemaPrefix.KEY_HEADER : SchemaPrefix.VALUE_HEADER));
             return target.wrap(value, (name, guid) -> headers.add(new Header(name, guid)));
         };
+    }
+
+    private String json(byte[] line) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(line))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw new ToolException(
+                    SERIALIZATION_EXCEPTION,
+                    "Line " + lineNumber + " is not valid UTF-8, as JSON must be. Save the input as UTF-8.");
+        }
     }
 
     private SchemaText schema(String part) throws IOException {
@@ -134,7 +149,9 @@ final class AvroMessageReader implements MessageReader {
         }
         try {
             return registry.resolve(
-                    SchemaType.AVRO, text == null ? Files.readString(Path.of(file)) : text, references(part + ".refs"));
+                    SchemaType.AVRO,
+                    text == null ? TextFiles.read(Path.of(file), StandardCharsets.UTF_8) : text,
+                    references(part + ".refs"));
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException(setting + ".file=" + file + " does not exist", e);
         }

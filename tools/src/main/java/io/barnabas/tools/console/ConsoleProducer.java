@@ -12,12 +12,9 @@ import io.barnabas.tools.Hints;
 import io.barnabas.tools.SendFailures;
 import io.barnabas.tools.ShownFailure;
 import io.barnabas.tools.Tool;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -78,11 +75,7 @@ public final class ConsoleProducer extends Tool {
         String servers = options.check(given(), err);
         Map<String, String> readerSettings = options.readerSettings();
         Map<String, String> producerSettings = options.producerSettings(servers);
-        MessageReader lines = new LineMessageReader(
-                options.topic,
-                readerSettings,
-                new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)),
-                terminal ? out : null);
+        MessageReader lines = new LineMessageReader(options.topic, readerSettings, in, terminal ? out : null);
         MessageReader reader = options.usesAvro() ? new AvroMessageReader(lines, readerSettings, err::println) : lines;
         Producer<byte[], byte[]> producer =
                 new Producer<>(producerSettings, Serializers.byteArray(), Serializers.byteArray());

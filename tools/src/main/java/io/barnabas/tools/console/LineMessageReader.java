@@ -1,21 +1,34 @@
 package io.barnabas.tools.console;
 
 import io.barnabas.clients.producer.ProducerRecord;
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.record.Header;
 import io.barnabas.tools.ToolException;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
-/** Parses a record from each line: headers, key and value, as far as they are enabled. */
+/**
+ * Parses a record from each line: headers, key and value, as far as they are enabled.
+ *
+ * <p>The input may have any encoding, and its bytes must reach the topic unchanged. So lines and separators are held as Latin-1 strings,
+ * in which each character stands for one byte.
+ */
 final class LineMessageReader implements MessageReader {
+    /** What decoding puts in the place of invalid bytes. */
+    private static final int REPLACEMENT = 0xfffd;
+
     private final String topic;
-    private final BufferedReader input;
+    private final InputStream in;
     private final PrintStream prompt;
     private final boolean parseKey;
     private final boolean parseHeaders;
@@ -25,25 +38,52 @@ final class LineMessageReader implements MessageReader {
     private final String headersSeparator;
     private final String headersKeySeparator;
     private final String nullMarker;
-    private int lineNumber;
+    private final Pattern betweenHeaders;
+    /** Null before the first read, because the search for a byte order mark waits for input. */
+    private BufferedReader lines;
+
+    private long lineNumber;
 
     /**
      * @param prompt shows that input is expected; null without a terminal
      * @throws ToolException when two of the separators are equal
      */
-    LineMessageReader(String topic, Map<String, String> settings, BufferedReader input, PrintStream prompt) {
+    LineMessageReader(String topic, Map<String, String> settings, InputStream in, PrintStream prompt) {
         this.topic = topic;
-        this.input = input;
+        this.in = in;
         this.prompt = prompt;
         this.parseKey = isTrue(settings, "parse.key");
         this.parseHeaders = isTrue(settings, "parse.headers");
         this.ignoreError = isTrue(settings, "ignore.error");
-        this.keySeparator = settings.getOrDefault("key.separator", "\t");
-        this.headersDelimiter = settings.getOrDefault("headers.delimiter", "\t");
-        this.headersSeparator = settings.getOrDefault("headers.separator", ",");
-        this.headersKeySeparator = settings.getOrDefault("headers.key.separator", ":");
-        this.nullMarker = settings.get("null.marker");
+        this.keySeparator = raw(settings.getOrDefault("key.separator", "\t"));
+        this.headersDelimiter = raw(settings.getOrDefault("headers.delimiter", "\t"));
+        this.headersSeparator = raw(settings.getOrDefault("headers.separator", ","));
+        this.headersKeySeparator = raw(settings.getOrDefault("headers.key.separator", ":"));
+        this.nullMarker = settings.containsKey("null.marker") ? raw(settings.get("null.marker")) : null;
+        this.betweenHeaders = separatorPattern(headersSeparator);
         throwIfAmbiguous();
+    }
+
+    private static String raw(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    }
+
+    private static String shown(String raw) {
+        return new String(raw.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Matches the separator as text, and also as a regular expression, which it is in Apache's producer: {@code \|} is a vertical bar. A
+     * separator is only text if as an expression it is invalid or would match everywhere, as {@code *}, {@code |} and {@code .} do.
+     */
+    private static Pattern separatorPattern(String separator) {
+        String text = Pattern.quote(separator);
+        try {
+            boolean matchesEverywhere = Pattern.matches(separator, "") || separator.matches("\\.+");
+            return Pattern.compile(matchesEverywhere ? text : text + "|" + separator);
+        } catch (PatternSyntaxException e) {
+            return Pattern.compile(text);
+        }
     }
 
     private static boolean isTrue(Map<String, String> settings, String name) {
@@ -78,8 +118,16 @@ final class LineMessageReader implements MessageReader {
             prompt.print(">");
             prompt.flush();
         }
-        String line = input.readLine();
-        return line == null ? null : parse(line);
+        if (lines == null) {
+            lines = new BufferedReader(new InputStreamReader(TextFiles.withoutMark(in), StandardCharsets.ISO_8859_1));
+        }
+        try {
+            String line = lines.readLine();
+            return line == null ? null : parse(line);
+        } catch (CharacterCodingException e) {
+            throw ToolException.kafka("The input starts with the byte order mark of UTF-16, but is not valid UTF-16."
+                    + " Nothing was sent from line number " + lineNumber + " on.");
+        }
     }
 
     private ProducerRecord<byte[], byte[]> parse(String line) {
@@ -98,11 +146,11 @@ final class LineMessageReader implements MessageReader {
         if (ignoreError) {
             return null;
         }
-        throw ToolException.kafka("No " + name + " found on line number " + lineNumber + ": '" + line + "'");
+        throw ToolException.kafka("No " + name + " found on line number " + lineNumber + ": '" + shown(line) + "'");
     }
 
     private byte[] bytes(String text) {
-        return text == null || text.equals(nullMarker) ? null : text.getBytes(StandardCharsets.UTF_8);
+        return text == null || text.equals(nullMarker) ? null : text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private List<Header> headers(String text) {
@@ -110,7 +158,7 @@ final class LineMessageReader implements MessageReader {
             return List.of();
         }
         List<Header> headers = new ArrayList<>();
-        for (String pair : text.split(Pattern.quote(headersSeparator))) {
+        for (String pair : betweenHeaders.split(text)) {
             headers.add(header(pair));
         }
         return headers;
@@ -120,16 +168,26 @@ final class LineMessageReader implements MessageReader {
         int at = pair.indexOf(headersKeySeparator);
         if (at < 0 && !ignoreError) {
             throw ToolException.kafka(
-                    "No header key separator found in pair '" + pair + "' on line number " + lineNumber);
+                    "No header key separator found in pair '" + shown(pair) + "' on line number " + lineNumber);
         }
         if (at < 0) {
-            return new Header(pair, null);
+            return new Header(headerKey(pair), null);
         }
         String key = pair.substring(0, at);
         if (key.equals(nullMarker)) {
-            throw ToolException.kafka(
-                    "Header keys should not be equal to the null marker '" + nullMarker + "' as they can't be null");
+            throw ToolException.kafka("Header keys should not be equal to the null marker '" + shown(nullMarker)
+                    + "' as they can't be null");
         }
-        return new Header(key, bytes(pair.substring(at + headersKeySeparator.length())));
+        return new Header(headerKey(key), bytes(pair.substring(at + headersKeySeparator.length())));
+    }
+
+    /** The key of a header is the one part of a record that the protocol defines as UTF-8. */
+    private String headerKey(String raw) {
+        String key = shown(raw);
+        if (key.indexOf(REPLACEMENT) >= 0 && !raw(key).equals(raw)) {
+            throw ToolException.kafka("The header key '" + key + "' on line number " + lineNumber
+                    + " is not valid UTF-8. Save the input as UTF-8.");
+        }
+        return key;
     }
 }

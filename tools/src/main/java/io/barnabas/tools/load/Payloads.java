@@ -1,5 +1,6 @@
 package io.barnabas.tools.load;
 
+import io.barnabas.common.TextFiles;
 import io.barnabas.tools.ToolException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -44,10 +45,11 @@ interface Payloads {
     static Payloads fromFile(String file, String delimiter, PrintStream out) throws IOException {
         Path path = Path.of(file);
         out.println("Reading payloads from: " + path.toAbsolutePath());
-        if (Files.notExists(path) || Files.size(path) == 0) {
+        String text = Files.notExists(path) ? "" : TextFiles.read(path, StandardCharsets.UTF_8);
+        String[] texts = text.split(delimiter);
+        if (text.isEmpty() || texts.length == 0) {
             throw ToolException.illegal("File does not exist or empty file provided.");
         }
-        String[] texts = Files.readString(path, StandardCharsets.UTF_8).split(delimiter);
         out.println("Number of messages read: " + texts.length);
         byte[][] payloads = new byte[texts.length][];
         for (int i = 0; i < texts.length; i++) {

@@ -80,7 +80,7 @@ public final class ProducerPerformance extends Tool {
             names = "--payload-delimiter",
             paramLabel = "REGEX",
             description = "Split the file at this regular expression instead of at line ends.")
-    String delimiter = "\\n";
+    String delimiter = "\\r\\n?|\\n";
 
     @Heading("Producer (at least one is required)")
     @Option(

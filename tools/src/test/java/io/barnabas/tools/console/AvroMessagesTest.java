@@ -14,10 +14,9 @@ import io.barnabas.common.record.Header;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.tools.KeyValues;
 import io.barnabas.tools.ToolException;
-import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +78,8 @@ class AvroMessagesTest {
     private MessageReader reader(String input, String... pairs) throws IOException {
         Map<String, String> settings = settings(pairs);
         return new AvroMessageReader(
-                new LineMessageReader("t", settings, new BufferedReader(new StringReader(input)), null),
+                new LineMessageReader(
+                        "t", settings, new ByteArrayInputStream(input.getBytes(StandardCharsets.ISO_8859_1)), null),
                 settings,
                 notices::add);
     }
@@ -203,6 +203,15 @@ class AvroMessagesTest {
         assertThrows(SerializationException.class, () -> formatted(null, data));
         assertThrows(FormatterUnavailableException.class, () -> formatted(null, data));
         assertThrows(FormatterUnavailableException.class, () -> formatted(null, data, "schema.registry.wait.ms=0"));
+    }
+
+    @Test
+    void shouldRefuseJsonThatIsNotUtf8() throws IOException {
+        MessageReader reader = reader("\"M\u00fcller\"", "value.schema=\"string\"");
+
+        assertEquals(
+                "Line 1 is not valid UTF-8, as JSON must be. Save the input as UTF-8.",
+                assertThrows(ToolException.class, reader::read).getMessage());
     }
 
     @Test

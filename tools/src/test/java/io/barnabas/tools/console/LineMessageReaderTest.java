@@ -1,28 +1,37 @@
 package io.barnabas.tools.console;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.common.record.Header;
 import io.barnabas.tools.ToolException;
-import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LineMessageReaderTest {
     private static LineMessageReader reader(String input, String... settings) {
+        return reader(input.getBytes(StandardCharsets.UTF_8), settings);
+    }
+
+    private static LineMessageReader reader(byte[] input, String... settings) {
         Map<String, String> all = new HashMap<>();
         for (int i = 0; i < settings.length; i += 2) {
             all.put(settings[i], settings[i + 1]);
         }
-        return new LineMessageReader("t", all, new BufferedReader(new StringReader(input)), null);
+        return new LineMessageReader("t", all, new ByteArrayInputStream(input), null);
     }
 
     private static String shown(ProducerRecord<byte[], byte[]> record) {
@@ -49,6 +58,44 @@ class LineMessageReaderTest {
         assertEquals("[] null -> b", shown(reader.read()));
         assertEquals("[] null -> c", shown(reader.read()));
         assertNull(reader.read());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void shouldReadInputWithAByteOrderMarkAsUtf8(String encoding) throws IOException {
+        byte[] input = "\ufeffä:Å\tü§…\r\nh:\t§b\rh:\t§c\n".getBytes(Charset.forName(encoding));
+        LineMessageReader reader = reader(input, "parse.key", "true", "parse.headers", "true", "key.separator", "§");
+
+        assertEquals("[ä=Å] ü -> …", shown(reader.read()));
+        assertEquals("[h=]  -> b", shown(reader.read()));
+        assertEquals("[h=]  -> c", shown(reader.read()));
+        assertNull(reader.read());
+    }
+
+    @Test
+    void shouldPassBytesThatAreNotUtf8Unchanged() throws IOException {
+        byte[] name = "Müller".getBytes(StandardCharsets.ISO_8859_1);
+        byte[] input = "h:Müller\tMüller\tMüller\nMüller:v\tk\tv".getBytes(StandardCharsets.ISO_8859_1);
+        LineMessageReader reader = reader(input, "parse.key", "true", "parse.headers", "true");
+
+        ProducerRecord<byte[], byte[]> record = reader.read();
+
+        assertArrayEquals(name, record.headers().get(0).value());
+        assertArrayEquals(name, record.key());
+        assertArrayEquals(name, record.value());
+        assertTrue(assertThrows(ToolException.class, reader::read)
+                .getMessage()
+                .contains("line number 2 is not valid UTF-8"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ' ',
+            value = {"\\| |", "| |", "|| ||", ". .", "* *", "$ $", "^ ^", "~|~ ~|~", "[;,] ;", ";+ ;;"})
+    void shouldSplitHeadersAtATextOrARegularExpression(String separator, String between) throws IOException {
+        assertEquals(
+                "[one=1,two=2] null -> v",
+                first("one:1" + between + "two:2\tv", "parse.headers", "true", "headers.separator", separator));
     }
 
     @Test

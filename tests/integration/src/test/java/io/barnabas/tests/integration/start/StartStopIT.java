@@ -153,6 +153,7 @@ class StartStopIT {
             RunningProcess refused =
                     cluster.toolWithInput("x".repeat(5_000) + "\n", "kafka-console-producer.sh", "--topic", "small");
 
+            assertEquals(1, refused.awaitExit(LocalCluster.START_LIMIT), refused::transcript);
             assertTrue(
                     refused.said("RecordTooLargeException"),
                     refused.transcript() + cluster.broker().transcript());
