@@ -1,9 +1,11 @@
 package io.barnabas.tools;
 
 import io.barnabas.cli.BaseCommand;
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
+import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.LazyNettyLogging;
 import io.barnabas.clients.consumer.NoOffsetForPartitionException;
 import io.barnabas.clients.errors.ClientExceptions;
@@ -104,6 +106,7 @@ public abstract class Tool extends BaseCommand {
     public static void suitCommand(Map<String, String> settings) {
         settings.putIfAbsent(ClientConfigs.BOOTSTRAP_TIMEOUT_MS, BOOTSTRAP_TIMEOUT_MS);
         LazyNettyLogging.install();
+        ClientLogger.setTerse(StandardStream.ERR.isTerminal());
     }
 
     /** The name of the exception Apache's tools would show for a failure, followed by its text. */

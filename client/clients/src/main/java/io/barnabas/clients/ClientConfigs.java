@@ -3,11 +3,13 @@ package io.barnabas.clients;
 import io.barnabas.common.Durations;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.config.ConfigDef;
+import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.config.ConfigProviders;
 import io.barnabas.common.config.Importance;
 import io.barnabas.common.config.Validators;
 import io.barnabas.common.security.ClientSecurity;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -82,9 +84,16 @@ public final class ClientConfigs {
     /**
      * Extracts the network settings from the parsed values.
      *
-     * @throws io.barnabas.common.config.ConfigException if the security settings cannot be used
+     * @throws io.barnabas.common.config.ConfigException if the security settings cannot be used, or a name is too long
      */
     public static ClientSettings settings(Map<String, Object> values, int maxInFlight) {
+        // The client id comes last, because its default contains the group id or the transactional id.
+        for (String key : List.of("group.id", "group.instance.id", "transactional.id", "client.rack", CLIENT_ID)) {
+            if (values.get(key) instanceof String name && isTooLong(name)) {
+                throw new ConfigException(
+                        key + " is longer than the " + Short.MAX_VALUE + " bytes that a request can hold.");
+            }
+        }
         return new ClientSettings(
                 (String) values.get(CLIENT_ID),
                 (Integer) values.get(REQUEST_TIMEOUT_MS),
@@ -96,6 +105,11 @@ public final class ClientConfigs {
                 (Integer) values.get(SEND_BUFFER_BYTES),
                 (Integer) values.get(RECEIVE_BUFFER_BYTES),
                 SecurityConfigs.security(values));
+    }
+
+    /** Whether the text does not fit into a string of the protocol. */
+    static boolean isTooLong(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length > Short.MAX_VALUE;
     }
 
     /**

@@ -10,6 +10,8 @@ import org.slf4j.LoggerFactory;
  * that a command without log output does not pay for it.
  */
 public final class ClientLogger {
+    private static volatile boolean terse;
+
     private final String prefix;
 
     /**
@@ -17,6 +19,18 @@ public final class ClientLogger {
      */
     public ClientLogger(String prefix) {
         this.prefix = prefix;
+    }
+
+    /**
+     * Adapts the clients of this process to a person at a terminal. They then log no errors that their calls also throw, and no warnings
+     * about states that end within moments.
+     */
+    public static void setTerse(boolean newTerse) {
+        terse = newTerse;
+    }
+
+    public static boolean isTerse() {
+        return terse;
     }
 
     public void info(String logger, String text) {

@@ -11,7 +11,8 @@ import io.barnabas.common.protocol.Errors;
  * @param body the answer; null when there is a failure, or none was expected
  * @param version the version that was used; -1 when nothing was sent
  * @param correlationId the id that the request was sent with; -1 when nothing was sent
- * @param failure null, or NETWORK_EXCEPTION (the connection was lost), REQUEST_TIMED_OUT, UNSUPPORTED_VERSION
+ * @param failure null, or NETWORK_EXCEPTION (the connection was lost), REQUEST_TIMED_OUT, UNSUPPORTED_VERSION, or
+ *     INVALID_REQUEST (it cannot be serialized)
  */
 public record ClientResponse(int nodeId, ApiMessage body, short version, int correlationId, ApiException failure) {
 

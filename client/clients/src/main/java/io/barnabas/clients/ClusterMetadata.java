@@ -6,10 +6,12 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.protocol.Errors;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The cluster as a broker described it. Immutable.
@@ -81,6 +83,35 @@ public record ClusterMetadata(
     public Node leader(TopicPartition partition) {
         PartitionMetadata metadata = partition(partition);
         return metadata == null ? null : nodes.get(metadata.leader());
+    }
+
+    /**
+     * Returns the brokers whose replicas of a partition are down, if that is why it has no leader. Empty if it has a leader, or an in-sync
+     * replica that is about to be elected.
+     */
+    public List<Integer> awaitedBrokers(PartitionMetadata partition) {
+        if (nodes.containsKey(partition.leader())) {
+            return List.of();
+        }
+        List<Integer> down = partition.replicas().stream()
+                .filter(id ->
+                        !nodes.containsKey(id) || partition.offlineReplicas().contains(id))
+                .sorted()
+                .toList();
+        return down.containsAll(partition.isr()) ? down : List.of();
+    }
+
+    /** Says what is wrong with {@link #awaitedBrokers}, such as "brokers 2, 3 are down". */
+    public String describeDown(Collection<Integer> brokers) {
+        List<String> parts = new ArrayList<>();
+        List<Integer> absent =
+                brokers.stream().filter(id -> !nodes.containsKey(id)).toList();
+        if (!absent.isEmpty()) {
+            String ids = absent.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            parts.add(absent.size() == 1 ? "broker " + ids + " is down" : "brokers " + ids + " are down");
+        }
+        brokers.stream().filter(nodes::containsKey).forEach(id -> parts.add("broker " + id + " has offline replicas"));
+        return String.join(" and ", parts);
     }
 
     /** Returns the number of a topic's partitions, 0 if it is unknown. */

@@ -1,6 +1,7 @@
 package io.barnabas.clients;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.barnabas.clients.errors.InvalidTopicException;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.message.MetadataRequestData;
@@ -24,13 +25,10 @@ import java.util.function.Predicate;
  * it. Any thread may read it, add topics, and request or await updates.
  */
 public final class Metadata {
-    private static final String LOGGER = "org.apache.kafka.clients.NetworkClient";
-    private static final String METADATA_LOGGER = "org.apache.kafka.clients.Metadata";
-
     private final long maxAgeMs;
     private final Backoff retryBackoff;
     private final boolean createTopics;
-    private final ClientLogger log;
+    private final TopicWarnings warnings;
 
     private volatile ClusterMetadata cluster = ClusterMetadata.empty();
 
@@ -68,7 +66,6 @@ public final class Metadata {
     private ApiException refusal;
 
     private final CompletableFuture<ApiException> fatalFailure = new CompletableFuture<>();
-    private Map<String, Errors> lastTopicErrors = Map.of();
 
     /**
      * @param maxAgeMs when to ask again though nothing seems to have changed
@@ -79,7 +76,7 @@ public final class Metadata {
         this.maxAgeMs = maxAgeMs;
         this.retryBackoff = retryBackoff;
         this.createTopics = createTopics;
-        this.log = log;
+        this.warnings = new TopicWarnings(ClientLogger.isTerse(), log::warn, log::error);
     }
 
     /** Requests no metadata until it is needed. */
@@ -106,6 +103,7 @@ public final class Metadata {
 
     /** Adds a topic to the metadata that is requested, and requests it soon if it is new. Returns whether it is new. */
     public synchronized boolean add(String topic) {
+        throwIfTooLong(topic);
         boolean added = !allTopics && topics.add(topic);
         updateRequested |= added;
         return added;
@@ -118,10 +116,18 @@ public final class Metadata {
 
     /** Requests the metadata of exactly these topics from now on. */
     public synchronized void setTopics(Collection<String> names) {
+        names.forEach(Metadata::throwIfTooLong);
         Set<String> wanted = new LinkedHashSet<>(names);
         updateRequested |= allTopics || !topics.containsAll(wanted);
         topics = wanted;
         allTopics = false;
+    }
+
+    /** One name that cannot be serialized would prevent the updates of all topics. */
+    private static void throwIfTooLong(String topic) {
+        if (ClientConfigs.isTooLong(topic)) {
+            throw new InvalidTopicException("A topic's name has " + topic.length() + " characters, but may have 249.");
+        }
     }
 
     /** Requests the metadata of all topics from now on. */
@@ -248,7 +254,7 @@ public final class Metadata {
                 errors.put(topic.name(), error);
             }
         }
-        report(errors, correlationId);
+        warnings.onResponse(next, errors, correlationId, nowMs);
         synchronized (this) {
             if (next.nodes().isEmpty()) {
                 // A broker that has no update from the controller yet returns no brokers, not even itself.
@@ -276,35 +282,6 @@ public final class Metadata {
             }
         }
         return Errors.NONE;
-    }
-
-    /** Logs the errors of topics. It repeats them only when they change. */
-    private void report(Map<String, Errors> errors, int correlationId) {
-        if (!errors.isEmpty() && !errors.equals(lastTopicErrors)) {
-            log.warn(
-                    LOGGER,
-                    "The metadata response from the cluster reported a recoverable issue with correlation id "
-                            + correlationId + " : " + errors);
-            List<String> invalid = topicsWith(errors, Errors.INVALID_TOPIC_EXCEPTION);
-            if (!invalid.isEmpty()) {
-                log.error(METADATA_LOGGER, "Metadata response reported invalid topics " + invalid);
-            }
-            List<String> unauthorized = topicsWith(errors, Errors.TOPIC_AUTHORIZATION_FAILED);
-            if (!unauthorized.isEmpty()) {
-                log.error(METADATA_LOGGER, "Topic authorization failed for topics " + unauthorized);
-            }
-        }
-        lastTopicErrors = errors;
-    }
-
-    private static List<String> topicsWith(Map<String, Errors> errors, Errors wanted) {
-        List<String> topics = new ArrayList<>();
-        errors.forEach((topic, error) -> {
-            if (error == wanted) {
-                topics.add(topic);
-            }
-        });
-        return topics;
     }
 
     /**

@@ -9,7 +9,6 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.RequestHeader;
 import io.barnabas.common.protocol.SchemaException;
-import io.barnabas.common.protocol.UnsupportedVersionException;
 import io.barnabas.common.security.ClientSecurity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -176,17 +175,28 @@ public final class NetworkClient implements AutoCloseable {
                             "The node does not support " + request.api().name() + " in a version this client speaks"));
             return;
         }
-        try {
-            send(connection, request, request.body().in(common.max()), common.max());
-        } catch (UnsupportedVersionException e) {
-            complete(request, new ClientResponse(request.nodeId(), null, common.max(), -1, e));
-        }
+        send(connection, request, common.max());
     }
 
-    private void send(Connection connection, ClientRequest request, ApiMessage body, short version) {
+    private void send(Connection connection, ClientRequest request, short version) {
         long nowMs = nowMs();
-        RequestHeader header = new RequestHeader(request.api(), version, nextCorrelationId++, settings.clientId());
-        ByteBuffer[] frame = FrameWriter.frame(header, body);
+        RequestHeader header;
+        ByteBuffer[] frame;
+        try {
+            ApiMessage body = request.body().in(version);
+            header = new RequestHeader(request.api(), version, nextCorrelationId++, settings.clientId());
+            frame = FrameWriter.frame(header, body);
+        } catch (RuntimeException e) {
+            // For example, a text is too long. Only this request fails: an exception would end the client's thread.
+            ApiException failure = e instanceof ApiException known
+                    ? known
+                    : new ApiException(
+                            Errors.INVALID_REQUEST,
+                            "The request " + request.api().name() + " cannot be sent: " + e.getMessage(),
+                            e);
+            complete(request, new ClientResponse(request.nodeId(), null, version, -1, failure));
+            return;
+        }
         try {
             connection.send(frame, new InFlightRequest(request, header, nowMs + request.timeoutMs()));
             completeWritten(connection);
@@ -311,10 +321,12 @@ public final class NetworkClient implements AutoCloseable {
 
     /** Handles a failed authentication. The node's requests fail, because an early retry would have the same result. */
     private void refused(Connection connection, ApiException failure) {
-        log.error(
-                LOGGER,
-                "Connection to node " + connection.node().id() + " (" + connection.address()
-                        + ") failed authentication due to: " + failure.getMessage());
+        if (!ClientLogger.isTerse()) {
+            log.error(
+                    LOGGER,
+                    "Connection to node " + connection.node().id() + " (" + connection.address()
+                            + ") failed authentication due to: " + failure.getMessage());
+        }
         connections.onRefused(connection, failure, nowMs());
         lastRefusal = failure;
         failInFlight(connection, Errors.NETWORK_EXCEPTION);

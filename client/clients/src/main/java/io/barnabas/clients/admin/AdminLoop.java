@@ -140,7 +140,7 @@ final class AdminLoop implements Runnable {
     }
 
     private void logOnce(Node node, ApiException refusal) {
-        if (node == null && refusal != loggedRefusal) {
+        if (node == null && refusal != loggedRefusal && !ClientLogger.isTerse()) {
             loggedRefusal = refusal;
             log.warn(METADATA_LOGGER, "Metadata update failed due to authentication error", refusal);
         }

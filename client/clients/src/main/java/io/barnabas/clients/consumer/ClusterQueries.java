@@ -111,7 +111,7 @@ final class ClusterQueries {
                 if (!isSettling(found)) {
                     result = found;
                 }
-            } else if (response.failure().error() == Errors.UNSUPPORTED_VERSION) {
+            } else if (!response.failure().error().retriable()) {
                 failure = response.failure();
             }
         }

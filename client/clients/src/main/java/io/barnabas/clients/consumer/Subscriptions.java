@@ -39,10 +39,11 @@ final class Subscriptions {
 
     void subscribe(Collection<String> names, ConsumerRebalanceListener rebalanceListener) {
         become(Kind.TOPICS);
+        Set<String> sorted = new TreeSet<>(names);
+        metadata.setTopics(sorted);
         listener = rebalanceListener;
-        topics = new TreeSet<>(names);
+        topics = sorted;
         groupTopics = Set.of();
-        metadata.setTopics(topics);
     }
 
     void subscribe(Pattern names, ConsumerRebalanceListener rebalanceListener) {

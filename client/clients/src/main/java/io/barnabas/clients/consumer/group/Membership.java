@@ -254,7 +254,7 @@ public final class Membership {
     }
 
     private void onRequestFailed(String what, ApiException cause) {
-        if (cause.error() == Errors.UNSUPPORTED_VERSION) {
+        if (!cause.error().retriable()) {
             fail(cause);
         } else {
             locator.markUnknown("the " + what + " request failed: " + cause.getMessage());

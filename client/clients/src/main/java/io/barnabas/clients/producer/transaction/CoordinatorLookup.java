@@ -69,6 +69,10 @@ final class CoordinatorLookup extends CoordinatorFinder {
         if (error.retriable()) {
             return;
         }
+        if (error == Errors.INVALID_REQUEST && requestFailure != null) {
+            manager.onFatalError(requestFailure);
+            return;
+        }
         switch (error) {
             case TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> manager.onFatalError(manager.exception(error));
             case GROUP_AUTHORIZATION_FAILED -> manager.onAbortableError(new GroupAuthorizationException(groupId));

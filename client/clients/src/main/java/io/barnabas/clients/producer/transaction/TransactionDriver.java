@@ -9,7 +9,6 @@ import io.barnabas.common.Node;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
-import io.barnabas.common.protocol.Errors;
 
 /** Sends the calls of a {@link TransactionManager} to the coordinators, one at a time. It runs on the producer's thread. */
 public final class TransactionDriver {
@@ -125,8 +124,7 @@ public final class TransactionDriver {
     }
 
     private void onFailure(TransactionCall call, ClientResponse response, CoordinatorLookup lookup) {
-        Errors error = response.failure().error();
-        if (error == Errors.UNSUPPORTED_VERSION) {
+        if (!response.failure().error().retriable()) {
             manager.onFatalError(response.failure());
             manager.onCallDone(call);
             return;
