@@ -27,6 +27,7 @@ final class CompletedFetch {
     private final Iterator<RecordBatch> batches;
     private final PriorityQueue<AbortedTransaction> aborted;
     private final Set<Long> abortedProducers = new HashSet<>();
+    private final long endOffset;
     private RecordBatch batch;
     private BatchReader records;
     private TimestampType timestampType;
@@ -54,10 +55,28 @@ final class CompletedFetch {
         this.readCommitted = config.readCommitted();
         this.buffers = buffers;
         this.batches = data.batches().iterator();
+        this.endOffset = endOf(data, fetchOffset);
         List<AbortedTransaction> transactions = abortedTransactions == null ? List.of() : abortedTransactions;
         this.aborted = new PriorityQueue<>(
                 Math.max(1, transactions.size()), Comparator.comparingLong(AbortedTransaction::firstOffset));
         this.aborted.addAll(transactions);
+    }
+
+    private static long endOf(MemoryRecords data, long fetchOffset) {
+        long end = fetchOffset;
+        try {
+            for (RecordBatch each : data.batches()) {
+                end = Math.max(end, each.nextOffset());
+            }
+        } catch (CorruptRecordException e) {
+            // The consumer gets the records before the damage first, and then this exception from drainTo.
+        }
+        return end;
+    }
+
+    /** The offset after the last batch. */
+    long endOffset() {
+        return endOffset;
     }
 
     TopicPartition partition() {

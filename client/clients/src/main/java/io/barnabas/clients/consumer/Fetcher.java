@@ -23,9 +23,8 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.compression.BufferSupplier;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +34,9 @@ import java.util.Set;
 /**
  * Fetches records from the leaders, with one request per broker at a time, and buffers them until the consumer takes
  * them. It sends the next request while the consumer processes the last response.
+ *
+ * <p>A request names all partitions of its leader, each at the end of its buffered records. A request for only the partitions without
+ * buffered records would wait {@code fetch.max.wait.ms} if those are idle, and the busy partitions would wait behind it.
  */
 final class Fetcher {
     private static final String LOGGER = "org.apache.kafka.clients.consumer.internals.FetchCollector";
@@ -49,8 +51,12 @@ final class Fetcher {
     private final int requestTimeoutMs;
     private final ClientLogger log;
     private final BufferSupplier buffers = new BufferSupplier(IDLE_BUFFERS);
-    private final Deque<CompletedFetch> completed = new ArrayDeque<>();
+    private final FetchBuffer buffered;
     private final Set<Integer> fetchingNodes = new HashSet<>();
+    /** The value of {@link #served} when a partition last got records. */
+    private final Map<TopicPartition, Long> lastServed = new HashMap<>();
+
+    private long served;
     private RuntimeException failure;
 
     Fetcher(
@@ -66,22 +72,21 @@ final class Fetcher {
         this.positions = positions;
         this.requestTimeoutMs = requestTimeoutMs;
         this.log = log;
+        this.buffered = new FetchBuffer(positions);
     }
 
     /**
-     * Sends fetch requests for partitions that have neither a request in flight nor records to return.
+     * Sends a fetch request to each leader that has none in flight, and at most one buffered response.
      *
      * @return the ms until an unreachable leader may be tried again; no event reports this
      */
     long sendFetches() {
-        Set<TopicPartition> buffered = new HashSet<>();
-        completed.forEach(fetch -> buffered.add(fetch.partition()));
         Map<Node, List<TopicPartition>> byLeader = new HashMap<>();
         for (TopicPartition partition : positions.readable()) {
             Node leader = metadata.cluster().leader(partition);
             if (leader == null) {
                 metadata.requestUpdate();
-            } else if (!buffered.contains(partition) && !fetchingNodes.contains(leader.id())) {
+            } else if (!fetchingNodes.contains(leader.id()) && buffered.hasRoomFor(leader.id())) {
                 byLeader.computeIfAbsent(leader, node -> new ArrayList<>()).add(partition);
             }
         }
@@ -98,21 +103,23 @@ final class Fetcher {
     }
 
     private void send(Node leader, List<TopicPartition> partitions) {
-        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<TopicPartition, Long> offsets = buffered.endOffsets(partitions);
         Map<Uuid, String> names = new HashMap<>();
-        Map<String, FetchTopic> topics = new HashMap<>();
+        List<FetchTopic> topics = new ArrayList<>();
         boolean allHaveIds = true;
+        // The leader fills its response in the order of the request, so the partitions must take turns at the front.
+        partitions.sort(Comparator.comparing(partition -> lastServed.getOrDefault(partition, 0L)));
         for (TopicPartition partition : partitions) {
-            offsets.put(partition, positions.offset(partition));
             TopicMetadata topic = metadata.cluster().topic(partition.topic());
             allHaveIds &= !topic.id().equals(Uuid.ZERO_UUID);
             names.put(topic.id(), topic.name());
-            topics.computeIfAbsent(partition.topic(), name -> new FetchTopic()
-                            .setTopic(name)
-                            .setTopicId(topic.id())
-                            .setPartitions(new ArrayList<>()))
-                    .partitions()
-                    .add(wanted(partition));
+            if (topics.isEmpty() || !topics.get(topics.size() - 1).topic().equals(topic.name())) {
+                topics.add(new FetchTopic()
+                        .setTopic(topic.name())
+                        .setTopicId(topic.id())
+                        .setPartitions(new ArrayList<>()));
+            }
+            topics.get(topics.size() - 1).partitions().add(wanted(partition, offsets.get(partition)));
         }
         FetchRequestData request = new FetchRequestData()
                 .setMaxWaitMs(config.number(ConsumerConfig.FETCH_MAX_WAIT_MS))
@@ -120,7 +127,7 @@ final class Fetcher {
                 .setMaxBytes(config.number(ConsumerConfig.FETCH_MAX_BYTES))
                 .setIsolationLevel((byte) (config.readCommitted() ? 1 : 0))
                 .setSessionEpoch(NO_SESSION)
-                .setTopics(List.copyOf(topics.values()));
+                .setTopics(topics);
         VersionRange versions = VersionRange.of(ApiKeys.FETCH);
         fetchingNodes.add(leader.id());
         client.send(new ClientRequest(
@@ -133,12 +140,12 @@ final class Fetcher {
                 response -> onResponse(response, offsets, names)));
     }
 
-    private FetchPartition wanted(TopicPartition partition) {
+    private FetchPartition wanted(TopicPartition partition, long offset) {
         PartitionMetadata known = metadata.cluster().partition(partition);
         return new FetchPartition()
                 .setPartition(partition.partition())
                 .setCurrentLeaderEpoch(known.leaderEpoch())
-                .setFetchOffset(positions.offset(partition))
+                .setFetchOffset(offset)
                 .setPartitionMaxBytes(config.number(ConsumerConfig.MAX_PARTITION_FETCH_BYTES));
     }
 
@@ -156,22 +163,30 @@ final class Fetcher {
             metadata.requestUpdate();
             return;
         }
+        Map<TopicPartition, Long> needed = buffered.endOffsets(offsets.keySet());
+        List<CompletedFetch> fetches = new ArrayList<>();
         for (FetchableTopicResponse topic : data.responses()) {
             String name = response.version() > LAST_VERSION_BY_NAME ? names.get(topic.topicId()) : topic.topic();
             for (PartitionData result : topic.partitions()) {
                 TopicPartition partition = new TopicPartition(name, result.partitionIndex());
                 Long asked = offsets.get(partition);
-                if (asked != null && positions.isAssigned(partition) && positions.offset(partition) == asked) {
-                    onResult(partition, asked, result);
+                if (asked != null && asked.equals(needed.get(partition))) {
+                    onResult(partition, asked, result, fetches);
                 }
             }
         }
+        buffered.add(response.nodeId(), fetches);
+        lastServed.keySet().removeIf(partition -> !positions.isAssigned(partition));
     }
 
-    private void onResult(TopicPartition partition, long offset, PartitionData result) {
+    private void onResult(TopicPartition partition, long offset, PartitionData result, List<CompletedFetch> into) {
         Errors error = Errors.forCode(result.errorCode());
+        if (error != Errors.NONE && offset != positions.offset(partition)) {
+            // The buffered records come first, and a reset would skip them. The error returns when they are consumed.
+            return;
+        }
         switch (error) {
-            case NONE -> onData(partition, offset, result);
+            case NONE -> onData(partition, offset, result, into);
             case OFFSET_OUT_OF_RANGE -> onOutOfRange(partition, offset);
             case TOPIC_AUTHORIZATION_FAILED -> failure = new TopicAuthorizationException(Set.of(partition.topic()));
             case CORRUPT_MESSAGE ->
@@ -183,11 +198,12 @@ final class Fetcher {
         }
     }
 
-    private void onData(TopicPartition partition, long offset, PartitionData result) {
+    private void onData(TopicPartition partition, long offset, PartitionData result, List<CompletedFetch> into) {
         if (!(result.records() instanceof MemoryRecords records) || records.sizeInBytes() == 0) {
             return;
         }
-        completed.addLast(new CompletedFetch(
+        lastServed.put(partition, ++served);
+        into.add(new CompletedFetch(
                 partition,
                 offset,
                 positions.offsetEpoch(partition),
@@ -220,22 +236,11 @@ final class Fetcher {
 
     /** The oldest fetch with records to return, or null. Drops fetches that are no longer needed. */
     CompletedFetch next() {
-        for (CompletedFetch fetch = completed.peekFirst(); fetch != null; fetch = completed.peekFirst()) {
-            TopicPartition partition = fetch.partition();
-            boolean wanted = !fetch.isDrained()
-                    && positions.isReadable(partition)
-                    && positions.offset(partition) == fetch.nextOffset();
-            if (wanted) {
-                return fetch;
-            }
-            completed.removeFirst().discard();
-        }
-        return null;
+        return buffered.next();
     }
 
     /** Drops the fetched records. */
     void close() {
-        completed.forEach(CompletedFetch::discard);
-        completed.clear();
+        buffered.clear();
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.clients.FakeBroker;
 import io.barnabas.clients.serialization.Deserializers;
+import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchPartition;
@@ -36,6 +37,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,11 +47,19 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class ConsumerTest {
     private static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
+    private static final TopicPartition ORDERS_1 = new TopicPartition("orders", 1);
 
     /** Batches by partition. A fetch returns those at or after its offset. */
     private final Map<TopicPartition, List<MemoryRecords>> logs = new HashMap<>();
 
     private final Map<TopicPartition, List<AbortedTransaction>> aborted = new HashMap<>();
+    /** The partitions and offsets of each fetch request, such as "0@5 1@0". */
+    private final List<String> fetches = new CopyOnWriteArrayList<>();
+
+    /** The most batches in one response. */
+    private int batchLimit = Integer.MAX_VALUE;
+
+    private int batchesLeft;
     private long logStart;
     private Errors fetchError = Errors.NONE;
     private FakeBroker broker;
@@ -90,6 +101,12 @@ class ConsumerTest {
     private synchronized ApiMessage onFetch(ApiMessage message) {
         FetchRequestData request = (FetchRequestData) message;
         List<FetchableTopicResponse> topics = new ArrayList<>();
+        batchesLeft = batchLimit;
+        fetches.add(request.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .map(wanted -> wanted.partition() + "@" + wanted.fetchOffset())
+                .sorted()
+                .collect(Collectors.joining(" ")));
         for (FetchTopic topic : request.topics()) {
             List<PartitionData> partitions = new ArrayList<>();
             for (FetchPartition wanted : topic.partitions()) {
@@ -112,7 +129,7 @@ class ConsumerTest {
         }
         ByteBuffer all = ByteBuffer.allocate(100_000);
         for (MemoryRecords records : logs.getOrDefault(partition, List.of())) {
-            if (records.firstBatch().lastOffset() >= offset) {
+            if (records.firstBatch().lastOffset() >= offset && batchesLeft-- > 0) {
                 all.put(records.buffer().duplicate());
             }
         }
@@ -167,6 +184,85 @@ class ConsumerTest {
             consumer.assign(List.of(ORDERS_0));
             assertTrue(consumer.poll(Duration.ofSeconds(5)).count() <= 2);
             assertEquals(3, read(consumer, 3).size());
+        }
+    }
+
+    /** Returns a consumer of both partitions that takes one record at a time. Each response has one batch. */
+    private Consumer<String, String> connectForSmallSteps() {
+        batchLimit = 1;
+        Consumer<String, String> consumer = connect("max.poll.records", "1");
+        consumer.assign(List.of(ORDERS_0, ORDERS_1));
+        consumer.seek(ORDERS_0, 0);
+        consumer.seek(ORDERS_1, 0);
+        return consumer;
+    }
+
+    private void writeBatches(TopicPartition partition, int batches, int size) {
+        for (int batch = 0; batch < batches; batch++) {
+            write(partition, (long) batch * size, "v ".repeat(size).split(" "));
+        }
+    }
+
+    private void awaitFetch(String request) {
+        Await.until("the fetch " + request, () -> fetches.contains(request));
+    }
+
+    @Test
+    void shouldPrefetchABusyPartitionTogetherWithAnIdleOne() {
+        writeBatches(ORDERS_0, 4, 100);
+        try (Consumer<String, String> consumer = connectForSmallSteps()) {
+            // When one record of the first response has been taken
+            read(consumer, 1);
+
+            // Then the next request is on its way, and no third one follows while the first response has records
+            awaitFetch("0@100 1@0");
+            read(consumer, 98);
+            assertEquals(List.of("0@0 1@0", "0@100 1@0"), fetches);
+            assertEquals("0@399 v", read(consumer, 301).get(300));
+            assertEquals(List.of("0@200 1@0", "0@300 1@0"), fetches.subList(2, 4));
+        }
+    }
+
+    @Test
+    void shouldLetPartitionsTakeTurnsWhenTheyDoNotFitIntoOneResponse() {
+        writeBatches(ORDERS_0, 6, 1);
+        writeBatches(ORDERS_1, 2, 1);
+        try (Consumer<String, String> consumer = connectForSmallSteps()) {
+            assertEquals(
+                    List.of("0@0 v", "0@1 v", "1@0 v", "1@1 v"),
+                    read(consumer, 4).stream().sorted().toList());
+            assertEquals(List.of("0@2 v", "0@3 v", "0@4 v", "0@5 v"), read(consumer, 4));
+        }
+    }
+
+    @Test
+    void shouldDropPrefetchedRecordsAfterASeek() {
+        writeBatches(ORDERS_0, 3, 2);
+        try (Consumer<String, String> consumer = connectForSmallSteps()) {
+            read(consumer, 3);
+
+            consumer.seek(ORDERS_0, 1);
+
+            assertEquals(List.of("0@1 v", "0@2 v", "0@3 v", "0@4 v", "0@5 v"), read(consumer, 5));
+        }
+    }
+
+    @Test
+    void shouldReturnBufferedRecordsBeforeItResetsAPrefetchThatIsOutOfRange() {
+        writeBatches(ORDERS_0, 1, 1000);
+        write(ORDERS_0, 2000, "after the reset");
+        broker.serve(ApiKeys.FETCH, request -> {
+            ApiMessage response = onFetch(request);
+            logStart = 2000;
+            return response;
+        });
+        try (Consumer<String, String> consumer = connectForSmallSteps()) {
+            read(consumer, 1);
+            awaitFetch("0@1000 1@0");
+
+            assertEquals(
+                    List.of("0@999 v", "0@2000 after the reset"),
+                    read(consumer, 1000).subList(998, 1000));
         }
     }
 
