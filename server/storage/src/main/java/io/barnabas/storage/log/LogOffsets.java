@@ -159,6 +159,15 @@ final class LogOffsets {
         local.gaps().removeBelow(local.directory(), offset);
     }
 
+    /**
+     * Makes sure that no crash brings back the epochs below the log start. Call it before a tiered log deletes segments for good. Such a log
+     * takes its start from the epochs after a crash, and its readers would wait for records that are neither local nor remote.
+     */
+    void forgetEpochsBelowStart() throws IOException {
+        assert local.holdsLock();
+        epochs.writeOrDelete();
+    }
+
     /** Moves the start; the high watermark is never below it. */
     void moveLogStartOffset(long offset) {
         assert local.holdsLock();

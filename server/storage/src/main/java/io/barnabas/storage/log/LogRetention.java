@@ -258,6 +258,9 @@ final class LogRetention {
             if (newStart > offsets.logStartOffset()) {
                 offsets.raiseLogStartOffset(newStart);
             }
+            if (local.isTierEnabled()) {
+                offsets.forgetEpochsBelowStart();
+            }
             local.removeSegments(deletable);
             deleter.delete(deletable);
             return deletable.size();

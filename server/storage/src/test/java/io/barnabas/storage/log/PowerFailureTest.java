@@ -201,6 +201,9 @@ class PowerFailureTest {
             public void flush() {}
 
             @Override
+            public void delete() {}
+
+            @Override
             public void updateParent(Path partitionDirectory) {}
         };
 

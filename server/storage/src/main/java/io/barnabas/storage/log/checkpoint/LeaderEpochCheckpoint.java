@@ -22,6 +22,9 @@ public interface LeaderEpochCheckpoint {
 
     void flush() throws IOException;
 
+    /** Removes all entries. Unlike {@link #write}, it works on a full disk. */
+    void delete() throws IOException;
+
     /** Follows a rename of the partition's directory that has already happened. */
     void updateParent(Path partitionDirectory);
 }

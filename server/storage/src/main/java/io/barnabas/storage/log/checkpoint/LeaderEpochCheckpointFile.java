@@ -1,6 +1,7 @@
 package io.barnabas.storage.log.checkpoint;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +68,11 @@ public final class LeaderEpochCheckpointFile implements LeaderEpochCheckpoint {
     @Override
     public void flush() throws IOException {
         AtomicFile.flush(file.file());
+    }
+
+    @Override
+    public void delete() throws IOException {
+        Files.deleteIfExists(file.file());
     }
 
     @Override

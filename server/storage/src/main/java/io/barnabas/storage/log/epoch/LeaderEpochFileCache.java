@@ -170,6 +170,17 @@ public final class LeaderEpochFileCache {
         }
     }
 
+    /** Brings the file up to date, or deletes it if the disk is too full for that. The next load then finds the epochs in the batches. */
+    public synchronized void writeOrDelete() throws IOException {
+        assert mayChange();
+        if (stale) {
+            replace(epochs);
+        }
+        if (stale) {
+            checkpoint.delete();
+        }
+    }
+
     /** Cuts ascending entries off below the offset. Returns whether they have changed. */
     public static boolean raiseStart(List<EpochEntry> entries, long startOffset) {
         boolean changes = !entries.isEmpty() && entries.get(0).startOffset() < startOffset;

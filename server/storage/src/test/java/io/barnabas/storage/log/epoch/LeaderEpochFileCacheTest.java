@@ -132,6 +132,9 @@ class LeaderEpochFileCacheTest {
             public void flush() {}
 
             @Override
+            public void delete() {}
+
+            @Override
             public void updateParent(Path partitionDirectory) {}
         });
         cache.assign(1, 0L);

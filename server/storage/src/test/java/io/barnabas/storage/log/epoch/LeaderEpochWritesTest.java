@@ -85,6 +85,19 @@ class LeaderEpochWritesTest {
         assertEquals(List.of("write 3", "flush", "second returned", "flush"), file.calls);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, false, write 1", "true, false, write 1", "true, true, delete"})
+    void shouldDeleteTheFileOnlyIfItCannotGetTheNewStart(boolean wasFull, boolean isFull, String call)
+            throws IOException {
+        file.isFull = wasFull;
+        cache.truncateFromStart(25);
+        file.isFull = isFull;
+
+        cache.writeOrDelete();
+
+        assertEquals(List.of(call), file.calls);
+    }
+
     @Test
     void shouldFollowARenamedDirectory() {
         cache.updateParent(Path.of("moved"));
@@ -113,6 +126,7 @@ class LeaderEpochWritesTest {
     private static final class Checkpoint implements LeaderEpochCheckpoint {
         final List<String> calls = new ArrayList<>();
         boolean isBroken;
+        boolean isFull;
         PlatformFiles.Change duringFlush = () -> {};
 
         @Override
@@ -122,6 +136,9 @@ class LeaderEpochWritesTest {
 
         @Override
         public void write(List<Line> entries) throws IOException {
+            if (isFull) {
+                throw new IOException("No space left on device");
+            }
             call("write " + entries.size());
         }
 
@@ -129,6 +146,11 @@ class LeaderEpochWritesTest {
         public void flush() throws IOException {
             duringFlush.run();
             call("flush");
+        }
+
+        @Override
+        public void delete() {
+            calls.add("delete");
         }
 
         @Override
