@@ -20,6 +20,7 @@ import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import io.barnabas.tools.erase.Preview.Found;
+import io.barnabas.tools.erase.RecordKeys.Key;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -31,6 +32,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -76,7 +78,7 @@ public final class EraseCommand extends AdminTool {
     public Integer call() throws IOException, ExecutionException, InterruptedException {
         options.check(given());
         Uuid id = options.requestId();
-        List<byte[]> keys = options.topics.isEmpty() || options.acceptRestored
+        List<Key> keys = options.topics.isEmpty() || options.acceptRestored
                 ? List.of()
                 : RecordKeys.read(options.keys, options.keyFile, options.keyFormat, in);
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
@@ -149,11 +151,57 @@ public final class EraseCommand extends AdminTool {
         return options.status && erasures.stream().anyMatch(EraseCommand::isOpen) ? OPEN : SUCCESS;
     }
 
-    private int erase(Admin admin, List<byte[]> keys) throws IOException, ExecutionException, InterruptedException {
+    private int erase(Admin admin, List<Key> keys) throws IOException, ExecutionException, InterruptedException {
+        List<byte[]> bytes = keys.stream().map(Key::bytes).toList();
+        KeyHashes hashes = hashed(bytes);
+        List<TopicDescription> topics = topics(admin);
+        out.println(
+                "Searching " + Report.some(List.copyOf(options.topics)) + " for " + count(keys.size(), "key") + ".");
+        List<Found> found = new Preview(admin.privateCalls(), hashes).search(topics, progress);
+        long[] records = Preview.recordsByKey(found, keys.size());
+        List<Key> unmatched = IntStream.range(0, keys.size())
+                .filter(key -> records[key] == 0)
+                .mapToObj(keys::get)
+                .toList();
+        List<String> explanations = UnmatchedKeys.explain(
+                unmatched,
+                options.keyFormat.equals("text"),
+                forms -> Preview.recordsByKey(
+                        new Preview(admin.privateCalls(), hashed(forms)).search(topics, progress), forms.size()));
+        report.preview(found, keys, records, explanations);
+        checkLogEnds(found);
+        if (!options.execute) {
+            out.println("Nothing was changed: only --execute erases.");
+            return SUCCESS;
+        }
+        Tombstones tombstones = options.tombstone ? new Tombstones(bytes, found) : null;
+        // Also the keys without a match, because stray logs and absent replicas may have them.
+        Uuid id = store(admin.privateCalls(), hashes);
+        boolean hasFoundAll = unmatched.isEmpty() || options.allowUnmatched;
+        int exitCode = OPEN;
+        if (options.noWait) {
+            out.println("Check it with --status --id " + id);
+        } else {
+            out.println("Waiting for the receipts. Ctrl-C does not stop the erasure.");
+            exitCode = follow(admin.privateCalls(), id, tombstones, hasFoundAll);
+        }
+        if (!hasFoundAll) {
+            throw new TerseException(
+                    "No record was found for " + count(unmatched.size(), "key")
+                            + ", so the records that you mean may still exist: "
+                            + Report.some(unmatched.stream().map(Key::place).toList()) + ".",
+                    "a key must match byte for byte. Correct it, and run the command again. If it is right, add --allow-unmatched.");
+        }
+        return exitCode;
+    }
+
+    private static KeyHashes hashed(List<byte[]> keys) {
         byte[] secret = new byte[KeyHashes.SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
-        KeyHashes hashes = KeyHashes.of(secret, keys);
-        List<Found> found = preview(admin, hashes);
+        return KeyHashes.of(secret, keys);
+    }
+
+    private void checkLogEnds(List<Found> found) {
         List<TopicPartition> blocked = found.stream()
                 .filter(each -> each.sum().movesEnd())
                 .map(Found::partition)
@@ -166,32 +214,16 @@ public final class EraseCommand extends AdminTool {
             }
             out.println(problem);
         }
-        if (!options.execute) {
-            out.println("Nothing was changed: only --execute erases.");
-            return SUCCESS;
-        }
-        Tombstones tombstones = options.tombstone ? new Tombstones(keys, found) : null;
-        Uuid id = store(admin.privateCalls(), hashes);
-        if (options.noWait) {
-            out.println("Check it with --status --id " + id);
-            return OPEN;
-        }
-        out.println("Waiting for the receipts. Ctrl-C does not stop the erasure.");
-        return follow(admin.privateCalls(), id, tombstones);
     }
 
-    private List<Found> preview(Admin admin, KeyHashes hashes) throws ExecutionException, InterruptedException {
+    private List<TopicDescription> topics(Admin admin) throws ExecutionException, InterruptedException {
         List<TopicDescription> topics = describeTopics(admin, options.topics);
         for (TopicDescription topic : topics) {
             if (topic.internal()) {
                 throw new TerseException(topic.name() + " is an internal topic. Its records cannot be erased.");
             }
         }
-        out.println(
-                "Searching " + Report.some(List.copyOf(options.topics)) + " for " + count(hashes.size(), "key") + ".");
-        List<Found> found = new Preview(admin.privateCalls(), hashes).search(topics, progress);
-        report.preview(found);
-        return found;
+        return topics;
     }
 
     private Uuid store(PrivateCalls calls, KeyHashes hashes) throws ExecutionException, InterruptedException {
@@ -218,7 +250,7 @@ public final class EraseCommand extends AdminTool {
     }
 
     /** @param tombstones null for none */
-    private int follow(PrivateCalls calls, Uuid id, Tombstones tombstones)
+    private int follow(PrivateCalls calls, Uuid id, Tombstones tombstones, boolean hasFoundAll)
             throws IOException, ExecutionException, InterruptedException {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.timeoutSeconds);
         boolean written =
@@ -227,7 +259,7 @@ public final class EraseCommand extends AdminTool {
         if (erasure == null) {
             out.println("No broker has described the request in time. Check it with --status --id " + id);
         } else {
-            report.proof(erasure);
+            report.proof(erasure, hasFoundAll);
         }
         if (!written) {
             return FAILURE;

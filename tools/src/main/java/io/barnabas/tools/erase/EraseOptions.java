@@ -42,9 +42,14 @@ final class EraseOptions {
     @Option(
             names = "--execute",
             description = "Erase the records for good, and wait for a receipt from every replica. The exit code is 0"
-                    + " with all receipts, and 2 if the request is stored but still open. Without this option, the"
-                    + " command only counts the records.")
+                    + " with all receipts, 2 if the request is stored but still open, and 1 if no record has one of the"
+                    + " keys. Without this option, the command only counts the records.")
     boolean execute;
+
+    @Option(
+            names = "--allow-unmatched",
+            description = "Do not fail for keys that no record has, for example when you erase the same keys again.")
+    boolean allowUnmatched;
 
     @Option(
             names = "--tombstone",
@@ -122,7 +127,7 @@ final class EraseOptions {
         } else if (given.has("topic")) {
             given.requireOne("key-file", "key");
         }
-        for (String option : given.among("tombstone", "reference", "no-wait", "timeout")) {
+        for (String option : given.among("allow-unmatched", "tombstone", "reference", "no-wait", "timeout")) {
             if (!execute) {
                 throw new UsageException("--" + option + " needs --execute");
             }

@@ -13,6 +13,7 @@ import io.barnabas.common.message.DescribeErasuresResponseData.ErasedReplica;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.erase.Preview.Found;
+import io.barnabas.tools.erase.RecordKeys.Key;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /** Prints previews, requests and receipts. */
 final class EraseReport extends Report {
@@ -39,7 +41,13 @@ final class EraseReport extends Report {
                 .toList();
     }
 
-    void preview(List<Found> found) {
+    /**
+     * Prints what the search has found.
+     *
+     * @param records the number of records of each key
+     * @param unmatched a line for each key without records
+     */
+    void preview(List<Found> found, List<Key> keys, long[] records, List<String> unmatched) {
         List<Found> matching =
                 found.stream().filter(each -> each.sum().records() > 0).toList();
         List<Found> skipped =
@@ -57,6 +65,14 @@ final class EraseReport extends Report {
                         new Column<>("BROKERS", each -> each.holders().stream()
                                 .map(String::valueOf)
                                 .collect(joining(",")))));
+        if (keys.size() > 1) {
+            table(
+                    IntStream.range(0, keys.size()).boxed().toList(),
+                    List.of(
+                            new Column<>("KEY", key -> keys.get(key).place()),
+                            new Column<>("RECORDS", key -> count(records[key]))));
+        }
+        sentences("Not found", unmatched);
         long searched = found.stream().filter(Found::searched).count();
         sentences("Not searched", grouped(skipped, Found::problem, Found::partition));
         out.println();
@@ -94,7 +110,7 @@ final class EraseReport extends Report {
         out.println("Keys:    " + count(erasure.keys()));
         out.println("Topics:  " + String.join(", ", erasure.topics()));
         replicas(erasure);
-        verdict(erasure);
+        verdict(erasure, true);
     }
 
     /** Prints the erasure as JSON. Programs read it, so the field names must not change. */
@@ -130,14 +146,15 @@ final class EraseReport extends Report {
         return json;
     }
 
-    void proof(DescribedErasure erasure) {
+    /** @param hasFoundAll false if a key may be mistyped, so that the receipts prove nothing about the records that the user means */
+    void proof(DescribedErasure erasure, boolean hasFoundAll) {
         if (erasure.replicas().size() <= MAX_RECEIPTS) {
             replicas(erasure);
         } else {
             brokers(erasure);
             out.println("--status --id " + erasure.id() + " shows the receipt of each replica.");
         }
-        verdict(erasure);
+        verdict(erasure, hasFoundAll);
     }
 
     private static List<ErasedReplica> sorted(DescribedErasure erasure) {
@@ -185,7 +202,7 @@ final class EraseReport extends Report {
                                         .orElse(-1)))));
     }
 
-    private void verdict(DescribedErasure erasure) {
+    private void verdict(DescribedErasure erasure, boolean hasFoundAll) {
         List<ErasedReplica> missing = sorted(erasure).stream()
                 .filter(each -> !each.state().equals("signed"))
                 .toList();
@@ -198,7 +215,9 @@ final class EraseReport extends Report {
         out.println(receipts
                 + switch (erasure.state()) {
                     case "done" ->
-                        "The erasure is complete: every replica has read its files again and found none of the keys.";
+                        hasFoundAll
+                                ? "The erasure is complete: every replica has read its files again and found none of the keys."
+                                : "No replica has the keys exactly as you gave them.";
                     case "open" ->
                         "The request stays open, and the brokers go on. Check it with --status --id " + erasure.id();
                     default -> "The request was abandoned. Replicas without a receipt may still have the records.";

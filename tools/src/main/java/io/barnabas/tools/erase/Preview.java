@@ -15,6 +15,7 @@ import io.barnabas.tools.Progress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class Preview {
      *
      * @param sum the sum of the responses of the replica with the most records, but with the bytes that all replicas
      *     have read
+     * @param recordsByKey for each key with records, by its place among the hashes, the most that any replica has
      * @param holders the brokers that have any of the records
      * @param searched whether any replica has read all its records
      * @param problem why replicas could not be searched, or null
@@ -46,6 +48,7 @@ final class Preview {
     record Found(
             TopicPartition partition,
             PreviewErasureResponseData sum,
+            Map<Integer, Long> recordsByKey,
             List<Integer> holders,
             boolean searched,
             String problem) {}
@@ -53,6 +56,13 @@ final class Preview {
     Preview(PrivateCalls calls, KeyHashes hashes) {
         this.calls = calls;
         this.hashes = hashes;
+    }
+
+    /** Returns the number of records of each key in all these partitions. */
+    static long[] recordsByKey(List<Found> found, int keys) {
+        long[] records = new long[keys];
+        found.forEach(each -> each.recordsByKey().forEach((key, count) -> records[key] += count));
+        return records;
     }
 
     /** @throws ApiException if a broker refuses the request, as every other would */
@@ -86,11 +96,14 @@ final class Preview {
                 .thenComparing(node -> !info.isr().contains(node)));
         List<String> problems = new ArrayList<>();
         Map<Integer, PreviewErasureResponseData> sums = new LinkedHashMap<>();
+        Map<Integer, Long> recordsByKey = new HashMap<>();
         for (Node broker : replicas) {
             String problem = broker.host().isEmpty() ? "is absent." : useless.get(broker.id());
             if (problem == null) {
                 try {
-                    PreviewErasureResponseData sum = searchAt(broker.id(), partition);
+                    Map<Integer, Long> ofReplica = new HashMap<>();
+                    PreviewErasureResponseData sum = searchAt(broker.id(), partition, ofReplica);
+                    ofReplica.forEach((key, records) -> recordsByKey.merge(key, records, Math::max));
                     sums.put(broker.id(), sum);
                     if (sum.unreadableOffset() < 0) {
                         continue;
@@ -105,6 +118,7 @@ final class Preview {
         return new Found(
                 partition,
                 combine(List.copyOf(sums.values())),
+                recordsByKey,
                 sums.keySet().stream()
                         .filter(broker -> sums.get(broker).records() > 0)
                         .sorted()
@@ -134,7 +148,7 @@ final class Preview {
         };
     }
 
-    private PreviewErasureResponseData searchAt(int broker, TopicPartition partition)
+    private PreviewErasureResponseData searchAt(int broker, TopicPartition partition, Map<Integer, Long> recordsByKey)
             throws ExecutionException, InterruptedException {
         PreviewErasureResponseData sum = new PreviewErasureResponseData().setNextOffset(0);
         while (sum.nextOffset() >= 0) {
@@ -147,6 +161,7 @@ final class Preview {
                                     .setPartition(partition.partition())
                                     .setFromOffset(sum.nextOffset()))
                     .get();
+            part.keys().forEach(key -> recordsByKey.merge(key.index(), key.records(), Long::sum));
             sum.setRecords(sum.records() + part.records())
                     .setFirstOffset(sum.firstOffset() < 0 ? part.firstOffset() : sum.firstOffset())
                     .setUnreadableOffset(sum.unreadableOffset() < 0 ? part.unreadableOffset() : sum.unreadableOffset())

@@ -5,19 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.cli.Choices;
 import io.barnabas.cli.UsageException;
+import io.barnabas.common.TextFiles;
 import io.barnabas.common.record.KeyHashes;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -27,6 +27,14 @@ import java.util.function.Function;
 final class RecordKeys {
     private static final int MAX_FILE_BYTES = 32 << 20;
 
+    /**
+     * A key to erase.
+     *
+     * @param place where the user has first given it, such as "Line 3" or "Key 1"
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Key(String place, byte[] bytes) {}
+
     private RecordKeys() {}
 
     /**
@@ -34,7 +42,7 @@ final class RecordKeys {
      *
      * @param arguments the keys on the command line, or null to read the file
      */
-    static List<byte[]> read(List<String> arguments, String file, String format, InputStream standardInput)
+    static List<Key> read(List<String> arguments, String file, String format, InputStream standardInput)
             throws IOException {
         Function<String, byte[]> decoder =
                 switch (format) {
@@ -44,15 +52,16 @@ final class RecordKeys {
                     default -> throw new UsageException("--key-format is text, base64 or hex");
                 };
         List<String> texts = arguments != null ? checked(arguments) : lines(file, standardInput);
-        Set<ByteBuffer> keys = new LinkedHashSet<>();
+        Map<ByteBuffer, Key> keys = new LinkedHashMap<>();
         for (int i = 0; i < texts.size(); i++) {
+            String place = (arguments != null ? "Key " : "Line ") + (i + 1);
             try {
                 if (!texts.get(i).isEmpty()) {
-                    keys.add(ByteBuffer.wrap(decoder.apply(texts.get(i))));
+                    byte[] key = decoder.apply(texts.get(i));
+                    keys.putIfAbsent(ByteBuffer.wrap(key), new Key(place, key));
                 }
             } catch (IllegalArgumentException e) {
-                throw new TerseException(
-                        (arguments != null ? "Key " : "Line ") + (i + 1) + " is not valid " + format + ".");
+                throw new TerseException(place + " is not valid " + format + ".");
             }
             if (keys.size() > KeyHashes.MAX_KEYS) {
                 throw new TerseException(
@@ -62,7 +71,7 @@ final class RecordKeys {
         if (keys.isEmpty()) {
             throw new TerseException("The input has no keys.");
         }
-        return keys.stream().map(ByteBuffer::array).toList();
+        return List.copyOf(keys.values());
     }
 
     private static List<String> checked(List<String> arguments) {
@@ -88,12 +97,10 @@ final class RecordKeys {
                 throw new TerseException(
                         "The keys take more than " + (MAX_FILE_BYTES >> 20) + " MiB.", "split the file.");
             }
-            String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            // Spreadsheets start a file with a byte order mark.
-            return text.replaceFirst("^\uFEFF", "").lines().toList();
-        } catch (CharacterCodingException e) {
+            return TextFiles.decode(file, bytes, UTF_8).lines().toList();
+        } catch (TextFiles.InvalidTextException e) {
             throw new TerseException(
-                    "The keys are not UTF-8 text.", "write binary keys in base64 or hex: see --key-format.");
+                    "The keys are not text: " + e.getReason(), "write binary keys in base64 or hex: see --key-format.");
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 
 /**
- * The tombstones of a request. Clients have different partitioners, and the preview cannot tell keys apart. So each key goes to
+ * The tombstones of a request. Clients have different partitioners, so each key goes to
  * every partition that may have any of the keys, and to that of the default partitioner.
  */
 final class Tombstones {

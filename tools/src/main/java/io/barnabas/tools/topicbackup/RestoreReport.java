@@ -62,7 +62,7 @@ final class RestoreReport extends Report {
                     "Records of " + some(erased)
                             + " were erased after they were saved, and this restore would bring them back."
                             + " Nothing was changed.",
-                    "choose a run from after the erasure. Or add --allow-erased, and erase the same keys again afterwards.");
+                    "choose a run from after the erasure. Or add --allow-erased, and erase the same keys again afterwards, with kafka-erase.sh --allow-unmatched.");
         }
         if (!inClear.isEmpty() && !options.allowUnencrypted) {
             throw new TerseException(

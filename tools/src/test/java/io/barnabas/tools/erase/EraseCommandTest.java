@@ -1,5 +1,6 @@
 package io.barnabas.tools.erase;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,6 +16,7 @@ import io.barnabas.common.message.EraseRecordsResponseData;
 import io.barnabas.common.message.InitProducerIdResponseData;
 import io.barnabas.common.message.PreviewErasureRequestData;
 import io.barnabas.common.message.PreviewErasureResponseData;
+import io.barnabas.common.message.PreviewErasureResponseData.MatchedKey;
 import io.barnabas.common.message.ProduceRequestData;
 import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.message.ProduceResponseData.PartitionProduceResponse;
@@ -38,6 +40,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,8 +94,23 @@ class EraseCommandTest {
         PreviewErasureResponseData part =
                 new PreviewErasureResponseData().setReadBytes(1000).setNextOffset(from < 30 ? from + 10 : -1);
         return broker == 2 && request.partition() != 1 && (from == 10 || from == 20)
-                ? part.setRecords(2).setFirstOffset(from + 1).setLastOffset(from + 5)
+                ? part.setRecords(2)
+                        .setFirstOffset(from + 1)
+                        .setLastOffset(from + 5)
+                        .setKeys(matches(request))
                 : part;
+    }
+
+    /** The records have the keys alice and carol. */
+    private static List<MatchedKey> matches(PreviewErasureRequestData request) {
+        KeyHashes.Matcher matcher = new KeyHashes(request.secret(), request.hashes()).newMatcher();
+        return Stream.of("alice", "carol")
+                .map(key -> {
+                    matcher.accept(UTF_8.encode(key));
+                    return new MatchedKey().setIndex(matcher.match()).setRecords(key.equals("alice") ? 2 : 1);
+                })
+                .filter(key -> key.index() >= 0)
+                .toList();
     }
 
     private static DescribedErasure erasure(String state, String... replicas) {
@@ -207,6 +225,65 @@ class EraseCommandTest {
 
                 Receipts: 2 of 2. The erasure is complete""");
         assertPrinted("Old backups still have the records");
+    }
+
+    @Test
+    void shouldCountTheRecordsOfEachKeyOnceForAllReplicas() {
+        cluster.addPartition("orders", 2, 1);
+        cluster.serve(ApiKeys.PREVIEW_ERASURE, (broker, request) -> part(2, (PreviewErasureRequestData) request));
+        input = "carol\n\nalice\nbob\ncarol".getBytes(UTF_16);
+
+        assertEquals(0, run("--topic orders --key-file -"));
+
+        assertPrinted(
+                """
+                KEY     RECORDS
+                Line 1  4
+                Line 3  8
+                Line 4  0
+
+                Not found:
+                  Line 4: no record has this key.
+                """);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            `alice `           | ` Without the spaces around it, it would match 4 records.`
+            `\t\u00A0alice\u200B` | ` Without the spaces around it, it would match 4 records.`
+            "alice"            | ` Without its quotes, it would match 4 records.`
+            ` 'alice ' `       | ` Without its quotes, it would match 4 records.`
+            \u201Calice\u201D  | ` Without its quotes, it would match 4 records.`
+            `"alicia" `        | ``
+            """)
+    void shouldEraseAKeyWithoutRecordsAsGivenAndFail(String key, String note) {
+        states.add(erasure("done", "signed"));
+        input = ("carol\n" + key).getBytes(UTF_8);
+
+        assertEquals(1, run("--topic orders --key-file - --execute"));
+        assertEquals(1, run("--topic orders --key-file - --execute --no-wait"));
+
+        assertEquals(2, requests.size());
+        assertSent(0, "carol".getBytes(UTF_8), key.getBytes(UTF_8));
+        assertPrinted("  Line 2: no record has this key." + note + "\n");
+        assertPrinted("Receipts: 1 of 1.");
+        assertFalse(out().contains("complete"), out());
+        assertTrue(err().startsWith("No record was found for 1 key") && err().contains("Line 2."), err());
+    }
+
+    @Test
+    void shouldAcceptKeysWithoutRecordsOnRequest() {
+        states.add(erasure("done", "signed"));
+
+        assertEquals(0, run("--topic orders --key bob --execute --allow-unmatched"));
+        assertEquals(2, run("--topic orders --key bob --execute --allow-unmatched --no-wait"));
+
+        assertPrinted("Key 1: no record has this key.");
+        assertPrinted("The erasure is complete");
     }
 
     @Test
@@ -340,7 +417,10 @@ class EraseCommandTest {
                 .getBytes(UTF_8);
         assertEquals(1, run("--topic orders --key-file -"));
 
-        assertTrue(err().startsWith("The keys are not UTF-8") && err().contains("at most 10,000 keys"), err());
+        assertTrue(
+                err().startsWith("The keys are not text: line 1 is not valid UTF-8")
+                        && err().contains("at most 10,000 keys"),
+                err());
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.barnabas.common.record;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -72,13 +72,13 @@ public final class KeyHashes {
 
     /** Gets a key in parts, and tells whether it is one of the keys. For one thread. */
     public static final class Matcher implements Consumer<ByteBuffer> {
-        private final Set<ByteBuffer> known = new HashSet<>();
+        private final Map<ByteBuffer, Integer> known = new HashMap<>();
         private final Mac mac;
 
         private Matcher(Mac mac, byte[] hashes) {
             this.mac = mac;
             for (int at = 0; at < hashes.length; at += HASH_BYTES) {
-                known.add(ByteBuffer.wrap(hashes, at, HASH_BYTES));
+                known.put(ByteBuffer.wrap(hashes, at, HASH_BYTES), at / HASH_BYTES);
             }
         }
 
@@ -87,9 +87,9 @@ public final class KeyHashes {
             mac.update(part);
         }
 
-        /** Ends the key, and returns whether it is one of the keys. */
-        public boolean matches() {
-            return known.contains(ByteBuffer.wrap(mac.doFinal(), 0, HASH_BYTES));
+        /** Ends the key, and returns its place among the keys, from 0, or -1 if it is none of them. */
+        public int match() {
+            return known.getOrDefault(ByteBuffer.wrap(mac.doFinal(), 0, HASH_BYTES), -1);
         }
 
         /** Forgets the parts of an incomplete key. */

@@ -8,6 +8,7 @@ import io.barnabas.common.message.DescribeErasuresResponseData.ErasedReplica;
 import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.message.PreviewErasureRequestData;
 import io.barnabas.common.message.PreviewErasureResponseData;
+import io.barnabas.common.message.PreviewErasureResponseData.MatchedKey;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.KeyHashes;
@@ -82,6 +83,9 @@ public final class ErasureRequests {
             return new PreviewErasureResponseData()
                     .setUnreadableOffset(unreadable == null ? -1 : unreadable.offset())
                     .setRecords(part.found().matches())
+                    .setKeys(part.found().recordsByKey().entrySet().stream()
+                            .map(key -> new MatchedKey().setIndex(key.getKey()).setRecords(key.getValue()))
+                            .toList())
                     .setFirstOffset(part.found().firstMatch())
                     .setLastOffset(part.found().lastMatch())
                     .setMovesEnd(part.found().movesEnd())

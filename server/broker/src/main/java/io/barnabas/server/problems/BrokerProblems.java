@@ -276,7 +276,8 @@ public final class BrokerProblems {
                         + " copied anew when its leader serves. If such a log leads and no replica has a newer one,"
                         + " request the erasure of the same keys again, and accept the log. See \"Restored disks\" in"
                         + " docs/erasure.md.",
-                "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --key-file KEYS --execute --no-wait",
+                "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --key-file KEYS --execute --no-wait"
+                        + " --allow-unmatched",
                 "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --accept-restored");
         return addWithheld(problem, true, " waits for a leader that serves.");
     }

@@ -8,7 +8,10 @@ import io.barnabas.common.record.KeyStream;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ public final class BatchEraser {
     private final long logEndOffset;
     private final BufferSupplier buffers;
     private final BitSet kept = new BitSet();
+    private final Map<Integer, Long> recordsByKey = new TreeMap<>();
     private int index;
     private long matches;
     private long firstMatch = -1;
@@ -67,7 +71,11 @@ public final class BatchEraser {
         index = 0;
         keys.reset();
         KeyStream.visit(batch, buffers, keys, (offset, hasKey, hasValue) -> {
-            if (!hasKey || !keys.matches() || offset >= endOffset) {
+            int key = hasKey ? keys.match() : -1;
+            if (key >= 0) {
+                recordsByKey.merge(key, 1L, Long::sum);
+            }
+            if (key < 0 || offset >= endOffset) {
                 kept.set(index);
             } else if (batch.magic() < RecordBatch.MAGIC_VALUE_V2 && offset == logEndOffset - 1) {
                 // Such a batch cannot be empty, so followers and consumers would never reach the end of the log.
@@ -116,6 +124,11 @@ public final class BatchEraser {
     /** The number of matching records so far, without one that {@link #movesEnd}. */
     public long matches() {
         return matches;
+    }
+
+    /** The number of records that it has seen of each key, by the key's place in the {@link KeyHashes}. Keys without records are absent. */
+    public Map<Integer, Long> recordsByKey() {
+        return Collections.unmodifiableMap(recordsByKey);
     }
 
     /** The offset of the first matching record, or -1. */

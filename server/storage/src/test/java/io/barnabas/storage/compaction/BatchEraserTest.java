@@ -13,6 +13,7 @@ import io.barnabas.common.record.KeyHashes;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +43,21 @@ class BatchEraserTest {
         assertEquals(first, eraser.firstMatch());
         assertEquals(first + 3, eraser.lastMatch());
         assertNull(eraser.left());
+    }
+
+    @Test
+    void shouldCountTheRecordsOfEachKey() {
+        List<byte[]> keys = List.of("carol".getBytes(UTF_8), "dave".getBytes(UTF_8), "alice".getBytes(UTF_8));
+        BatchEraser counting = new BatchEraser(
+                KeyHashes.of(new byte[KeyHashes.SECRET_BYTES], keys).newMatcher(),
+                Long.MAX_VALUE,
+                Long.MAX_VALUE,
+                new BufferSupplier(1));
+
+        counting.inspect(log.append("alice=1", "bob=1", "carol=1"));
+        counting.inspect(log.append("alice"));
+
+        assertEquals(Map.of(0, 1L, 2, 2L), counting.recordsByKey());
     }
 
     @Test

@@ -384,6 +384,10 @@ class SharedClusterIT {
 
         // When, then
         expect(0, cluster.command("kafka-erase.sh", "--topic table --key " + person), "Found 10 records");
+        expect(
+                0,
+                cluster.command("kafka-erase.sh", "--topic table --key '" + person + "'"),
+                "Without its quotes, it would match 10 records.");
         records.assertServed("table");
 
         // When
