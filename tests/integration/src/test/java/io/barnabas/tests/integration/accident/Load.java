@@ -96,14 +96,16 @@ final class Load implements AutoCloseable {
                 new NewTopic("__consumer_offsets", Map.of(0, List.of(VICTIM, 1, 2), 1, List.of(1, VICTIM, 2)))
                         .configs(Map.of("cleanup.policy", "compact")),
                 3);
-        List<NewTopic> all = new ArrayList<>();
+        // One at a time. On a busy machine, Apache Kafka needs longer for all than the client's request timeout, and
+        // the
+        // retry fails because the topics exist.
         for (Topic topic : TOPICS) {
             Map<String, String> configs = topic.isCompacted()
                     ? Map.of("cleanup.policy", "compact", "segment.ms", "10000", "min.cleanable.dirty.ratio", "0.01")
                     : Map.of("min.insync.replicas", "" + topic.minInSync());
-            all.add(new NewTopic(topic.name(), Map.of(0, topic.replicas())).configs(configs));
+            NewTopic created = new NewTopic(topic.name(), Map.of(0, topic.replicas())).configs(configs);
+            ClusterAdmin.get(admin.admin().createTopics(List.of(created)).all());
         }
-        ClusterAdmin.get(admin.admin().createTopics(all).all());
     }
 
     Load(String bootstrap) {
