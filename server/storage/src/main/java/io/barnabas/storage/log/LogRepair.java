@@ -201,14 +201,14 @@ public final class LogRepair {
             if (first > 0 && (local.isTierEnabled() || offsets.hasRemoteRecords())) {
                 // A higher log start offset would delete all remote segments, which may even have these offsets.
                 LOG.warn(
-                        "{} No in-sync replica has the offsets {} to {}. They are read from tiered storage from now on",
+                        "{} No in-sync replica has a whole log. The offsets {} to {} are read from tiered storage from now on",
                         local.logIdent(),
                         offsets.localStartOffset(),
                         first - 1);
                 offsets.raiseLocalStartOffset(first);
             } else if (first > 0) {
                 LOG.warn(
-                        "{} No in-sync replica has the offsets {} to {}. The log starts at {} from now on",
+                        "{} No in-sync replica has a whole log. Giving up the offsets {} to {}: the log starts at {} from now on",
                         local.logIdent(),
                         offsets.logStartOffset(),
                         first - 1,
@@ -217,7 +217,7 @@ public final class LogRepair {
             }
             for (long start : local.gaps().skippable()) {
                 LOG.warn(
-                        "{} No in-sync replica has the offsets {} to {}. Readers skip them from now on",
+                        "{} No in-sync replica has a whole log. Readers skip the offsets {} to {} from now on",
                         local.logIdent(),
                         start,
                         local.gaps().endOf(start) - 1);
