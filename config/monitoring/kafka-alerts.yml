@@ -319,6 +319,8 @@ groups:
             prlimit --pid PID --nofile=LIMIT
           runbook_url: docs/runbook.md#kafkafiledescriptorsexhausted
 
+  # Any client can choose a group's name, so the commands below quote it for a shell. They replace its control characters, which a
+  # terminal would obey when the command is pasted. A quote is escaped without a backslash, because Markdown would drop that.
   - name: kafka-clients
     rules:
       - alert: KafkaConsumerLagGrows
@@ -328,9 +330,9 @@ groups:
         annotations:
           summary: "Group {{ $labels.consumergroup }} falls behind in topic {{ $labels.topic }}: at least {{ $value | humanize }} messages"
           description: >-
-            The consumers are slower than the producers, or they have stopped. To see them:
-            bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group {{ $labels.consumergroup }}
-            (for a share group, use kafka-share-groups.sh)
+            The consumers are slower than the producers, or they have stopped. To see them (for a share group, use kafka-share-groups.sh):
+            bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe
+            --group '{{ $labels.consumergroup | reReplaceAll "'" `'"'"'` | reReplaceAll `\p{Cc}` "\uFFFD" }}'
           runbook_url: docs/runbook.md#kafkaconsumerlaggrows
 
       # The console consumer never commits. Add your own groups that keep their offsets elsewhere, or need none.
@@ -344,9 +346,9 @@ groups:
           summary: "Group {{ $labels.consumergroup }} has no commit yet in partitions of topic {{ $labels.topic }} with {{ $value | humanize }} messages"
           description: >-
             The group's lag does not count these messages. The consumers are stuck, or they store their offsets elsewhere. To list the
-            consumers:
-            bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group {{ $labels.consumergroup }}
-            (for a share group, use kafka-share-groups.sh)
+            consumers (for a share group, use kafka-share-groups.sh):
+            bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe
+            --group '{{ $labels.consumergroup | reReplaceAll "'" `'"'"'` | reReplaceAll `\p{Cc}` "\uFFFD" }}'
           runbook_url: docs/runbook.md#kafkaconsumersdonotcommit
 
       - alert: KafkaConsumersMissing
@@ -358,9 +360,10 @@ groups:
         annotations:
           summary: "Group {{ $labels.consumergroup }} has no consumers, but at least {{ $value | humanize }} unread messages in topic {{ $labels.topic }}"
           description: >-
-            Start the consumers. If nobody needs the group, this deletes it with its committed offsets:
-            bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --delete --group {{ $labels.consumergroup }}
-            (for a share group, use kafka-share-groups.sh)
+            Start the consumers. If nobody needs the group, this deletes it with its committed offsets
+            (for a share group, use kafka-share-groups.sh):
+            bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --delete
+            --group '{{ $labels.consumergroup | reReplaceAll "'" `'"'"'` | reReplaceAll `\p{Cc}` "\uFFFD" }}'
           runbook_url: docs/runbook.md#kafkaconsumersmissing
 
       - alert: KafkaDeadLettersNotWritten

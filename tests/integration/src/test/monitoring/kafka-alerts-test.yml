@@ -155,3 +155,44 @@ tests:
       - {series: 'up{job="standalone-zookeeper",instance="z3"}', values: 1+0x60}
     promql_expr_test:
       - {expr: ALERTS, eval_time: 1h}
+
+  # A group's name stays one argument of the command to copy.
+  - interval: 1m
+    input_series:
+      - {series: 'kafka_consumergroup_lag_sum{job="kafka",consumergroup="it''s \"$(id)\" --group b\x15",topic="t"}', values: 2000+10x40}
+      - {series: 'kafka_consumergroup_members{job="kafka",consumergroup="it''s \"$(id)\" --group b\x15"}', values: 0+0x40}
+      - {series: 'kafka_consumergroup_messages_without_commit{job="kafka",consumergroup="a''; b\n",topic="t"}', values: 2000+10x40}
+      - {series: 'kafka_consumergroup_members{job="kafka",consumergroup="a''; b\n"}', values: 1+0x40}
+    alert_rule_test:
+      - alertname: KafkaConsumerLagGrows
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: &labels {severity: warning, job: kafka, topic: t, consumergroup: "it's \"$(id)\" --group b\x15"}
+            exp_annotations:
+              summary: "Group it's \"$(id)\" --group b\x15 falls behind in topic t: at least 2.4k messages"
+              description: >-
+                The consumers are slower than the producers, or they have stopped. To see them (for a share group, use kafka-share-groups.sh):
+                bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group 'it'"'"'s "$(id)" --group b�'
+              runbook_url: docs/runbook.md#kafkaconsumerlaggrows
+      - alertname: KafkaConsumersMissing
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: *labels
+            exp_annotations:
+              summary: "Group it's \"$(id)\" --group b\x15 has no consumers, but at least 2.4k unread messages in topic t"
+              description: >-
+                Start the consumers. If nobody needs the group, this deletes it with its committed offsets
+                (for a share group, use kafka-share-groups.sh):
+                bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --delete --group 'it'"'"'s "$(id)" --group b�'
+              runbook_url: docs/runbook.md#kafkaconsumersmissing
+      - alertname: KafkaConsumersDoNotCommit
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: kafka, topic: t, consumergroup: "a'; b\n"}
+            exp_annotations:
+              summary: "Group a'; b\n has no commit yet in partitions of topic t with 2.4k messages"
+              description: >-
+                The group's lag does not count these messages. The consumers are stuck, or they store their offsets elsewhere. To list the
+                consumers (for a share group, use kafka-share-groups.sh):
+                bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group 'a'"'"'; b�'
+              runbook_url: docs/runbook.md#kafkaconsumersdonotcommit
