@@ -1,5 +1,6 @@
 package io.barnabas.server;
 
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.config.DataFolder;
 import io.barnabas.common.config.Folders;
 import io.barnabas.server.config.KafkaConfig;
@@ -49,8 +50,8 @@ final class FormerLogDir {
         Path dir = dirs.get(0);
         if (found.clusterId().equals(Optional.of(clusterId))) {
             // mv would put the data below a directory that exists.
-            String move = (Files.exists(dir) ? "rmdir " + quoted(dir) + " && " : "") + "mv " + quoted(former) + " "
-                    + quoted(dir);
+            String move = (Files.exists(dir) ? "rmdir " + ShellWord.quote(dir) + " && " : "") + "mv "
+                    + ShellWord.quote(former) + " " + ShellWord.quote(dir);
             throw new StartupException(
                     dir + " is empty, but " + former + " has the data of this broker. Stop any broker that"
                             + " still uses it, run this command, and start again:\n" + move + "\n" + ALL_STEPS
@@ -70,9 +71,5 @@ final class FormerLogDir {
             // The former directory may belong to another user, or to a KRaft cluster.
             return Optional.empty();
         }
-    }
-
-    private static String quoted(Path path) {
-        return "'" + path.toString().replace("'", "'\\''") + "'";
     }
 }

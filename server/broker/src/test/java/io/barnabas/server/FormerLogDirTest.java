@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.ShellWord;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.checkpoint.MetaProperties;
@@ -46,7 +47,8 @@ class FormerLogDirTest {
     void shouldRefuseToStartEmptyBesideItsData(int brokerId) {
         var e = assertThrows(StartupException.class, () -> start(brokerId, "ours", SHIPPED));
 
-        String command = "\nmv '" + work.resolve("former") + "' '" + work.resolve(SHIPPED) + "'\n";
+        String command =
+                "\nmv " + ShellWord.quote(work.resolve("former")) + " " + ShellWord.quote(work.resolve(SHIPPED)) + "\n";
         assertTrue(e.getMessage().contains(command), e.getMessage());
     }
 
@@ -56,7 +58,7 @@ class FormerLogDirTest {
 
         var e = assertThrows(StartupException.class, () -> start(0, "ours", SHIPPED));
 
-        assertTrue(e.getMessage().contains("\nrmdir '" + dir + "' && mv "), e.getMessage());
+        assertTrue(e.getMessage().contains("\nrmdir " + ShellWord.quote(dir) + " && mv "), e.getMessage());
     }
 
     @ParameterizedTest

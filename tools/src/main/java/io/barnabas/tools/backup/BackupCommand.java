@@ -2,6 +2,7 @@ package io.barnabas.tools.backup;
 
 import static io.barnabas.common.Quantities.count;
 
+import io.barnabas.common.ShellWord;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -150,8 +151,8 @@ public final class BackupCommand extends OfflineTool {
         out.println("  2. Start the brokers "
                 + RestorePlan.ids(evidence.inventories().keySet())
                 + ", and run kafka-doctor.sh. A partition waits for all brokers that have its log.");
-        out.println(
-                "  3. Check the topics' settings: zookeeper-backup.sh --zookeeper " + options.zooKeeper + " --confirm");
+        out.println("  3. Check the topics' settings: zookeeper-backup.sh --zookeeper "
+                + ShellWord.quote(options.zooKeeper) + " --confirm");
     }
 
     private void print(Evidence evidence, RestorePlan plan) {

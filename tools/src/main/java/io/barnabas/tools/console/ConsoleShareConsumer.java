@@ -9,6 +9,7 @@ import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.consumer.ConsumerRecords;
 import io.barnabas.clients.consumer.ShareConsumer;
 import io.barnabas.clients.serialization.Deserializers;
+import io.barnabas.common.ShellWord;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -67,9 +68,11 @@ public final class ConsoleShareConsumer extends ConsoleReader {
         Map<String, String> settings = options.consumerSettings(err);
         startAdvice =
                 "a new share group starts at the end of the topic. To read older records, stop its members and run:"
-                        + " kafka-share-groups.sh --bootstrap-server " + settings.get(ClientConfigs.BOOTSTRAP_SERVERS)
-                        + " --reset-offsets --group " + settings.get(ConsumerConfig.GROUP_ID) + " --topic "
-                        + options.topic
+                        + " kafka-share-groups.sh --bootstrap-server "
+                        + ShellWord.quote(settings.get(ClientConfigs.BOOTSTRAP_SERVERS))
+                        + " --reset-offsets --group " + ShellWord.quote(settings.get(ConsumerConfig.GROUP_ID))
+                        + " --topic "
+                        + ShellWord.quote(options.topic)
                         + " --to-earliest --execute";
         if (options.fromBeginning) {
             throw new UsageException("A share consumer cannot choose where it starts.", startAdvice);

@@ -2,6 +2,7 @@ package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.common.Quantities;
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.message.DescribeProblemsRequestData;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.protocol.ApiException;
@@ -115,8 +116,8 @@ final class BrokersStep implements Step {
 
     /** Describes each problem with its examples, advice and commands. */
     static List<String> lines(List<ReportedProblem> problems, Examination examination, String commandConfig) {
-        String connection =
-                examination.speaking() + (commandConfig == null ? "" : " --command-config " + commandConfig);
+        String connection = ShellWord.quote(examination.speaking())
+                + (commandConfig == null ? "" : " --command-config " + ShellWord.quote(commandConfig));
         List<String> lines = new ArrayList<>();
         for (ReportedProblem problem : problems) {
             lines.add(problem.title());

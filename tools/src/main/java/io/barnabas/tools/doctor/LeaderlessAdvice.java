@@ -2,6 +2,7 @@ package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
@@ -56,8 +57,9 @@ record LeaderlessAdvice(String topic, String zooKeeper, String commandConfig) {
             lines.add(advice.title() + ":");
             advice.lines().forEach(line -> lines.add(INDENT + line));
             if (advice.offersUncleanElection()) {
-                lines.add(INDENT + "kafka-leader-election.sh --bootstrap-server " + examination.speaking()
-                        + (commandConfig == null ? " " : " --admin.config " + commandConfig + " ")
+                lines.add(INDENT + "kafka-leader-election.sh --bootstrap-server "
+                        + ShellWord.quote(examination.speaking())
+                        + (commandConfig == null ? " " : " --admin.config " + ShellWord.quote(commandConfig) + " ")
                         + ElectionAdvice.uncleanArguments(partition));
             }
         }

@@ -12,6 +12,7 @@ import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.producer.RecordMetadata;
 import io.barnabas.clients.serialization.Deserializers;
 import io.barnabas.clients.serialization.Serializers;
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import java.time.Duration;
@@ -100,7 +101,7 @@ final class RoundTripStep implements Step {
                 return Finding.fail(
                         "a record was written to " + written.partition() + " at offset " + written.offset()
                                 + ", but did not come back within " + timeoutMs + " ms",
-                        "Look at the partition: kafka-topics.sh --describe --topic " + topic
+                        "Look at the partition: kafka-topics.sh --describe --topic " + ShellWord.quote(topic)
                                 + ". Consumers cannot read new records while too few replicas are in sync.");
             }
             return Finding.ok("a record was written in " + millis(startNs, writtenNs) + " ms and read back in "
@@ -108,8 +109,8 @@ final class RoundTripStep implements Step {
         } catch (ExecutionException | TimeoutException | RuntimeException e) {
             return Finding.fail(
                     "a record could not be written to topic " + topic + " and read back: " + reason(e),
-                    "Does the topic exist, has each partition a leader (kafka-topics.sh --describe --topic " + topic
-                            + "), and are there min.insync.replicas in-sync replicas?");
+                    "Does the topic exist, has each partition a leader (kafka-topics.sh --describe --topic "
+                            + ShellWord.quote(topic) + "), and are there min.insync.replicas in-sync replicas?");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Finding.fail("interrupted");

@@ -2,6 +2,7 @@ package io.barnabas.tools.doctor;
 
 import io.barnabas.cli.Spelling;
 import io.barnabas.clients.DirectConnection;
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataRequestData.MetadataRequestTopic;
 import io.barnabas.common.message.MetadataResponseData;
@@ -49,8 +50,9 @@ final class TopicStep implements Step {
             case TOPIC_AUTHORIZATION_FAILED ->
                 Finding.fail(
                         "the client may not see the topic " + topic,
-                        "An administrator can allow it: kafka-acls.sh --bootstrap-server " + server
-                                + " --add --allow-principal User:NAME --operation Describe --topic " + topic
+                        "An administrator can allow it: kafka-acls.sh --bootstrap-server " + ShellWord.quote(server)
+                                + " --add --allow-principal User:NAME --operation Describe --topic "
+                                + ShellWord.quote(topic)
                                 + ". Reading and writing need the operations Read and Write.");
             case UNKNOWN_TOPIC_OR_PARTITION -> {
                 String meant = Spelling.nearest(

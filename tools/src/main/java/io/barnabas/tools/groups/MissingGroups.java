@@ -1,12 +1,15 @@
 package io.barnabas.tools.groups;
 
 import io.barnabas.cli.Spelling;
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Hints;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Suggests existing groups for names that do not exist. */
 final class MissingGroups {
@@ -22,7 +25,9 @@ final class MissingGroups {
         for (String group : missing) {
             String meant = Spelling.nearest(group, known);
             if (group.indexOf(',') > 0) {
-                hints.add("several groups are given as --group " + String.join(" --group ", group.split(",")) + ".");
+                hints.add("several groups are given as --group "
+                        + Stream.of(group.split(",")).map(ShellWord::quote).collect(Collectors.joining(" --group "))
+                        + ".");
             } else {
                 hints.add(
                         meant == null

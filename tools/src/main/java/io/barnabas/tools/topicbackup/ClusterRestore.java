@@ -2,6 +2,7 @@ package io.barnabas.tools.topicbackup;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Quantities;
+import io.barnabas.common.ShellWord;
 import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
@@ -62,8 +63,9 @@ final class ClusterRestore extends Report {
         }
         out.println("Wrote the plan for the cluster " + plan.clusterId() + " to " + options.plan + ".");
         out.println("Copy it to each broker's machine, and run this there as the broker's user:");
-        out.println("  bin/kafka-backup.sh --from " + store.url() + options.storeOptions()
-                + " --restore-broker server.properties --plan " + options.plan.getFileName() + " --execute");
+        out.println("  bin/kafka-backup.sh --from " + ShellWord.quote(store.url()) + options.storeOptions()
+                + " --restore-broker server.properties --plan " + ShellWord.quote(options.plan.getFileName())
+                + " --execute");
     }
 
     void broker(BackupStore store, Transfer transfer) throws IOException, InterruptedException {
@@ -85,7 +87,8 @@ final class ClusterRestore extends Report {
         out.println("Wrote the logs, and their inventory to " + inventory + ". DO NOT START THE BROKER YET.");
         out.println("Copy the inventories of all brokers to one machine, and run this there:");
         out.println("  bin/kafka-backup.sh --restore-zookeeper "
-                + config.zooKeeper().connect() + " --plan " + options.plan.getFileName()
+                + ShellWord.quote(config.zooKeeper().connect()) + " --plan "
+                + ShellWord.quote(options.plan.getFileName())
                 + " --inventories broker-*.inventory --execute");
     }
 
@@ -111,7 +114,7 @@ final class ClusterRestore extends Report {
         out.println("  2. Start the brokers, and run kafka-doctor.sh.");
         out.println(
                 "  3. End the retention freeze, because the disks fill up until then. This shows what that deletes, and");
-        out.println("     how to confirm each topic: bin/zookeeper-backup.sh --zookeeper " + options.restoreZooKeeper
-                + " --confirm");
+        out.println("     how to confirm each topic: bin/zookeeper-backup.sh --zookeeper "
+                + ShellWord.quote(options.restoreZooKeeper) + " --confirm");
     }
 }

@@ -9,6 +9,7 @@ import io.barnabas.clients.admin.CreateTopicsOptions;
 import io.barnabas.clients.admin.NewTopic;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.common.Quantities;
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.protocol.Errors;
@@ -223,7 +224,7 @@ final class TargetTopic {
         String added = byKnown.get(true).stream()
                 .map(key -> key + "=" + original.get(key))
                 .collect(Collectors.joining(","));
-        return "--alter --topic " + name + " --add-config " + added
+        return "--alter --topic " + name + " --add-config " + ShellWord.quote(added)
                 + (byKnown.get(false).isEmpty() ? "" : " --delete-config " + String.join(",", byKnown.get(false)));
     }
 

@@ -3,6 +3,7 @@ package io.barnabas.tools.topicbackup;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.common.ShellWord;
 import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.metadata.TopicNames;
 import io.barnabas.storage.tier.StoreSettings;
@@ -311,8 +312,8 @@ final class TopicBackupOptions {
 
     /** The options for S3 that were given, each after a blank. */
     String storeOptions() {
-        return (endpoint.isEmpty() ? "" : " --s3-endpoint " + endpoint)
-                + (region.isEmpty() ? "" : " --s3-region " + region)
+        return (endpoint.isEmpty() ? "" : " --s3-endpoint " + ShellWord.quote(endpoint))
+                + (region.isEmpty() ? "" : " --s3-region " + ShellWord.quote(region))
                 + (pathStyle.isEmpty() ? "" : " --s3-path-style " + pathStyle);
     }
 

@@ -5,6 +5,7 @@ import io.barnabas.clients.admin.ClusterDescription;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.Quantities;
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.storage.log.LogConfigKeys;
@@ -185,8 +186,11 @@ final class TopicRestore extends Report {
             out.println();
             out.println("Ending the freeze of " + target.name + " now would delete "
                     + target.loss(System.currentTimeMillis()) + ":");
-            out.println("  bin/kafka-configs.sh --bootstrap-server " + options.bootstrapServer
-                    + (options.commandConfig == null ? "" : " --command-config " + options.commandConfig) + " "
+            out.println("  bin/kafka-configs.sh --bootstrap-server " + ShellWord.quote(options.bootstrapServer)
+                    + (options.commandConfig == null
+                            ? ""
+                            : " --command-config " + ShellWord.quote(options.commandConfig))
+                    + " "
                     + target.endOfFreeze());
         }
     }

@@ -3,6 +3,7 @@ package io.barnabas.tools.topics;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.common.ShellWord;
 import io.barnabas.tools.Bootstrap;
 import io.barnabas.tools.SharedHelp;
 import java.util.ArrayList;
@@ -134,7 +135,8 @@ final class TopicCommandOptions {
             if (!config.isEmpty()) {
                 throw new UsageException(
                         "Option combination \"[[bootstrap-server], [config]]\" can't be used with option \"[alter]\"",
-                        "kafka-configs.sh --alter --topic " + topic + " --add-config KEY=VALUE changes a setting.");
+                        "kafka-configs.sh --alter --topic " + ShellWord.quote(topic)
+                                + " --add-config KEY=VALUE changes a setting.");
             }
             given.require("partitions");
         }

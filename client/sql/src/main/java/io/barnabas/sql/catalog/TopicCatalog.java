@@ -1,5 +1,6 @@
 package io.barnabas.sql.catalog;
 
+import io.barnabas.common.ShellWord;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.sql.connector.ConnectorSettings;
 import io.barnabas.sql.connector.JobSettings;
@@ -314,8 +315,8 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
     @Override
     public void dropTable(ObjectPath path, boolean ignoreIfNotExists) throws TableNotExistException {
         if (isTopic(path)) {
-            throw new CatalogException(
-                    "DROP does not delete topics. Use: kafka-topics.sh --delete --topic " + path.getObjectName());
+            throw new CatalogException("DROP does not delete topics. Use: kafka-topics.sh --delete --topic "
+                    + ShellWord.quote(path.getObjectName()));
         }
         super.dropTable(path, ignoreIfNotExists);
     }

@@ -1,5 +1,6 @@
 package io.barnabas.console.access;
 
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
@@ -71,13 +72,8 @@ public final class User implements AuthorizableRequest {
         String option = "--" + type.title().toLowerCase(Locale.ROOT);
         KafkaPrincipal principal = login.principal();
         return principal + " has no permission for this. Allow it with: bin/kafka-acls.sh --bootstrap-server HOST:PORT"
-                + " --add --allow-principal " + quoted(principal.toString()) + " --operation " + operation.title() + " "
-                + (type == ResourceType.CLUSTER ? option : option + " " + quoted(name));
-    }
-
-    /** Quotes a text for a shell. Clients choose the names of groups, and administrators copy this command. */
-    private static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
+                + " --add --allow-principal " + ShellWord.quote(principal) + " --operation " + operation.title() + " "
+                + (type == ResourceType.CLUSTER ? option : option + " " + ShellWord.quote(name));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.barnabas.console.overview;
 
+import io.barnabas.common.ShellWord;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Graph;
@@ -44,7 +45,7 @@ final class GroupProblems {
                                 + " This command shows them:",
                         commands.of(
                                 share ? "kafka-share-groups" : "kafka-consumer-groups",
-                                "--describe " + (share ? "--members " : "") + "--group " + Commands.quoted(name))));
+                                "--describe " + (share ? "--members " : "") + "--group " + ShellWord.quote(name))));
             }
         }
         return problems;

@@ -1,6 +1,7 @@
 package io.barnabas.console.page;
 
 import io.barnabas.common.Node;
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.server.config.Listener;
@@ -39,12 +40,7 @@ public record Commands(String server, boolean isSecured) {
                     case "kafka-console-consumer" -> "--consumer.config";
                     default -> "--command-config";
                 };
-        return "bin/" + tool + ".sh --bootstrap-server " + server + " "
+        return "bin/" + tool + ".sh --bootstrap-server " + ShellWord.quote(server) + " "
                 + (isSecured ? settings + " client.properties " : "") + arguments;
-    }
-
-    /** A name as one argument for the shell. */
-    public static String quoted(String name) {
-        return name.matches("[\\w.\\-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 }

@@ -15,10 +15,10 @@ class UserTest {
     void shouldNameTheCommandThatGivesAPermission() {
         User user = FakeUser.without("alice", Set.of());
         assertEquals(
-                "User:alice" + COMMAND + "'User:alice' --operation Describe --cluster",
+                "User:alice" + COMMAND + "User:alice --operation Describe --cluster",
                 user.refusal(AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME));
         assertEquals(
-                "User:alice" + COMMAND + "'User:alice' --operation Read --group ''\\''; rm -r ~ #'",
+                "User:alice" + COMMAND + "User:alice --operation Read --group ''\\''; rm -r ~ #'",
                 user.refusal(AclOperation.READ, ResourceType.GROUP, "'; rm -r ~ #"));
     }
 }
