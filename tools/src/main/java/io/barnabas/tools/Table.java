@@ -29,7 +29,7 @@ public final class Table<R> {
     public Table<R> growing(String title, int minWidth, Function<R, String> value) {
         int width = minWidth;
         for (R row : rows) {
-            width = Math.max(width, value.apply(row).length());
+            width = Math.max(width, shown(value.apply(row)).length());
         }
         return fixed(title, width, value::apply);
     }
@@ -39,10 +39,13 @@ public final class Table<R> {
         lines.get(0).add(Columns.pad(title, width));
         int line = 1;
         for (R row : rows) {
-            Object shown = value.apply(row);
-            lines.get(line++).add(Columns.pad(shown == null ? "-" : shown.toString(), width));
+            lines.get(line++).add(Columns.pad(shown(value.apply(row)), width));
         }
         return this;
+    }
+
+    private static String shown(Object value) {
+        return value == null ? "-" : Columns.cell(value.toString());
     }
 
     /** The titles and the rows. Each line has its line break in front, as Apache's commands print them. */

@@ -1,5 +1,6 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.TerminalOutput;
 import java.io.PrintStream;
 
 /** The last line of a terminal, which is redrawn to show progress. It needs no escape sequences. */
@@ -13,7 +14,8 @@ public final class TerminalLine {
 
     /** Replaces the line. The text must be shorter than the terminal is wide. */
     public void show(String text) {
-        terminal.print("\r" + Columns.pad(text, width));
+        TerminalOutput.control(terminal, "\r");
+        terminal.print(Columns.pad(text, width));
         terminal.flush();
         width = text.length();
     }
@@ -21,7 +23,7 @@ public final class TerminalLine {
     /** Erases the line, so that other output can follow. */
     public void erase() {
         if (width > 0) {
-            terminal.print("\r" + " ".repeat(width) + "\r");
+            TerminalOutput.control(terminal, "\r" + " ".repeat(width) + "\r");
             terminal.flush();
             width = 0;
         }

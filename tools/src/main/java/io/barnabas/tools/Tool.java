@@ -1,6 +1,7 @@
 package io.barnabas.tools;
 
 import io.barnabas.cli.BaseCommand;
+import io.barnabas.cli.Color;
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.BootstrapException;
@@ -58,8 +59,7 @@ public abstract class Tool extends BaseCommand {
         } else {
             // Apache's line has the class only if the failure comes from a request, so here the class needs a line of
             // its own.
-            stream.println(prefix + cause.getMessage());
-            stream.println(kafkaText(cause));
+            RepeatedError.print(stream, prefix + cause.getMessage(), stream, kafkaText(cause));
         }
         stream.flush();
         hint(cause);
@@ -74,7 +74,7 @@ public abstract class Tool extends BaseCommand {
     /** Prints advice for a failure if there is any. */
     public final void hint(Throwable failure) {
         if (failure instanceof BootstrapException unreachable) {
-            ConnectionAdvice.of(unreachable).forEach(err::println);
+            ConnectionAdvice.of(unreachable).forEach(line -> Color.ADVICE.println(err, line));
         } else {
             hint(Hints.of(failure, given().words()));
         }

@@ -40,6 +40,8 @@ public abstract class BaseCommand implements Callable<Integer> {
         // Picocli would load the classes of these packages at every start. No command has an option of such a type.
         System.setProperty("picocli.converters.excludes", "java\\.sql\\..*|java\\.time\\..*");
         System.setProperty("picocli.disable.closures", "true");
+        // This runs before the main method of a subclass, which passes System.out and System.err on.
+        TerminalOutput.install();
     }
 
     public final PrintStream out;
@@ -171,7 +173,7 @@ public abstract class BaseCommand implements Callable<Integer> {
     /** Prints the advice on standard error, unless it is null. */
     public final void hint(String advice) {
         if (advice != null) {
-            err.println(HINT + advice);
+            Color.ADVICE.println(err, HINT + advice);
         }
     }
 

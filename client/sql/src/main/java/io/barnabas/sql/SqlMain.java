@@ -2,7 +2,9 @@ package io.barnabas.sql;
 
 import io.barnabas.cli.BaseCommand;
 import io.barnabas.cli.Spelling;
+import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.TerminalOutput;
 import io.barnabas.common.TextFiles;
 import io.barnabas.sql.job.NamedJob;
 import java.io.BufferedOutputStream;
@@ -45,6 +47,10 @@ public final class SqlMain extends BaseCommand {
         System.setProperty("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook", "off");
         PrintStream out = new PrintStream(
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)), false, StandardCharsets.UTF_8);
+        if (StandardStream.OUT.isTerminal()) {
+            // The names of columns come from records.
+            out = new TerminalOutput(out, StandardCharsets.UTF_8, System.getenv());
+        }
         exit(new SqlMain(out, System.err), args);
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.tools.clients;
 
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.TerminalOutput;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.FeatureMetadata;
@@ -73,7 +74,8 @@ public final class ClientsCommand extends AdminTool {
                 }
                 List<ClientLoad> rows = list.rows(options.fields(), options::selects, options.sort);
                 if (refreshes && !options.json) {
-                    out.print(isTerminal ? CLEAR_SCREEN : iteration > 1 ? System.lineSeparator() : "");
+                    TerminalOutput.control(
+                            out, isTerminal ? CLEAR_SCREEN : iteration > 1 ? System.lineSeparator() : "");
                 }
                 report.print(list, rows, options.exposed && hasSafeTransactions(admin));
                 // checkError flushes, and tells whether the reader of a pipe has gone.

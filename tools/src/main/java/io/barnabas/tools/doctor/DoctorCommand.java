@@ -1,5 +1,6 @@
 package io.barnabas.tools.doctor;
 
+import io.barnabas.cli.Color;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
@@ -250,7 +251,11 @@ public final class DoctorCommand extends Tool {
                 results.stream().filter(each -> each.finding().failed()).toList();
         results.stream().filter(each -> !each.finding().failed()).forEach(this::show);
         out.println();
-        out.println(obstacles.isEmpty() ? "ready" : "not ready:");
+        if (obstacles.isEmpty()) {
+            Color.GOOD.println(out, "ready");
+        } else {
+            Color.BAD.println(out, "not ready:");
+        }
         obstacles.forEach(this::show);
         return obstacles.isEmpty() ? SUCCESS : FAILURE;
     }
@@ -260,7 +265,9 @@ public final class DoctorCommand extends Tool {
     }
 
     private void show(String label, Finding finding) {
-        out.println(label + padded(finding.verdict().shown, VERDICT_WIDTH) + finding.text());
+        out.print(label);
+        finding.verdict().color.print(out, padded(finding.verdict().shown, VERDICT_WIDTH));
+        out.println(finding.text());
         for (String line : finding.advice()) {
             out.println(" ".repeat(label.length() + VERDICT_WIDTH) + line);
         }

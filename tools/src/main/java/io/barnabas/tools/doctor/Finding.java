@@ -1,5 +1,6 @@
 package io.barnabas.tools.doctor;
 
+import io.barnabas.cli.Color;
 import java.util.List;
 
 /**
@@ -12,15 +13,17 @@ import java.util.List;
 record Finding(Verdict verdict, String text, List<String> advice) {
     /** The outcome of a step. */
     enum Verdict {
-        OK("ok"),
-        WARN("warn"),
-        FAIL("FAIL"),
-        SKIPPED("-");
+        OK("ok", Color.GOOD),
+        WARN("warn", Color.WARNING),
+        FAIL("FAIL", Color.BAD),
+        SKIPPED("-", Color.NONE);
 
         final String shown;
+        final Color color;
 
-        Verdict(String shown) {
+        Verdict(String shown, Color color) {
             this.shown = shown;
+            this.color = color;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.tools.doctor;
 
 import io.barnabas.cli.BaseCommand;
+import io.barnabas.cli.Color;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.common.concurrent.Backoff;
@@ -67,7 +68,7 @@ record MayStop(BaseCommand command, int brokerId, boolean acceptNeverSafe) {
     }
 
     private int unknown(String reason) {
-        command.out.println("unknown: broker " + brokerId + " could not be checked");
+        Color.WARNING.println(command.out, "unknown: broker " + brokerId + " could not be checked");
         command.out.println("  " + reason);
         return UNKNOWN;
     }
@@ -76,7 +77,9 @@ record MayStop(BaseCommand command, int brokerId, boolean acceptNeverSafe) {
         PrintStream out = command.out;
         Verdict verdict = report.verdict(check, acceptNeverSafe);
         String broker = "broker " + brokerId;
-        out.println(
+        Color color = verdict == Verdict.YES ? Color.GOOD : verdict == Verdict.NOT_YET ? Color.WARNING : Color.BAD;
+        color.println(
+                out,
                 switch (verdict) {
                     case YES ->
                         "yes: " + broker + (report.isRegistered(brokerId) ? " may be stopped" : " is not running")

@@ -1,5 +1,6 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.TerminalOutput;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
@@ -164,7 +165,7 @@ public final class ConsumerGroupCommand extends GroupTool {
         }
         if (options.target.export) {
             out.println(ResetPlanFile.write(plans, options.scope.groups.size() == 1));
-        } else if (resetter.hasOnlyNewProtocol()) {
+        } else if (resetter.hasOnlyNewProtocol() || TerminalOutput.isTerminal(out)) {
             out.println(GroupTables.ofPlans(plans));
         } else {
             print(plans);

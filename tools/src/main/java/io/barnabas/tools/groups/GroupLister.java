@@ -42,7 +42,7 @@ final class GroupLister {
         boolean states = stateNames != null;
         boolean types = typeNames != null;
         if (!states && !types) {
-            all().forEach(out::println);
+            all().forEach(group -> out.println(Columns.cell(group)));
             return;
         }
         Set<GroupType> wantedTypes = types(types ? typeNames : "");
@@ -127,7 +127,7 @@ final class GroupLister {
             Collection<ConsumerGroupListing> listings, boolean types, boolean states, PrintStream out) {
         int width = MIN_GROUP_WIDTH;
         for (ConsumerGroupListing listing : listings) {
-            width = Math.max(width, listing.groupId().length());
+            width = Math.max(width, Columns.cell(listing.groupId()).length());
         }
         width += GROUP_MARGIN;
         out.println(Columns.pad("GROUP", width)
@@ -136,7 +136,7 @@ final class GroupLister {
         for (ConsumerGroupListing listing : listings) {
             String type = listing.type().orElse(GroupType.UNKNOWN).toString();
             String state = listing.state().orElse(ConsumerGroupState.UNKNOWN).toString();
-            out.println(Columns.pad(listing.groupId(), width)
+            out.println(Columns.pad(Columns.cell(listing.groupId()), width)
                     + (types ? " " + Columns.pad(type, WIDTH) : "")
                     + (states ? " " + Columns.pad(state, WIDTH) : ""));
         }

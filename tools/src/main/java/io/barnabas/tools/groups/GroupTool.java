@@ -3,6 +3,7 @@ package io.barnabas.tools.groups;
 import io.barnabas.cli.Syntax;
 import io.barnabas.clients.errors.ClientExceptions;
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.tools.RepeatedError;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.Tool;
 import java.io.PrintStream;
@@ -30,11 +31,11 @@ abstract class GroupTool extends Tool {
             return super.failed(thrown);
         }
         String prefix = failurePrefix();
-        if (prefix != null) {
-            out.println(prefix + failure.getMessage());
-            out.flush();
+        if (prefix == null) {
+            err.println(failure.getMessage());
+        } else {
+            RepeatedError.print(out, prefix + failure.getMessage(), err, failure.kafkaText());
         }
-        err.println(prefix == null ? failure.getMessage() : failure.kafkaText());
         if (failure.getMessage().equals(GroupLister.NO_BROKERS)
                 && failure.getCause() instanceof ApiException refusal
                 && ClientExceptions.isAuthentication(refusal)) {

@@ -1,5 +1,6 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.TerminalOutput;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.clients.admin.ConsumerGroupState;
 import io.barnabas.clients.admin.GroupType;
@@ -125,8 +126,9 @@ final class OffsetReport {
                 .growing("CONSUMER-ID", Table.WIDTH, Row::consumerId)
                 .growing("HOST", Table.WIDTH, Row::host)
                 .fixed("CLIENT-ID", 0, Row::clientId);
-        // In Apache Kafka 3.9, the last line has no line break. The next group begins with one.
-        out.print(table + (classic ? "" : "\n"));
+        // In Apache Kafka 3.9, the last line has no line break. The next group begins with one, but a shell's prompt
+        // does not.
+        out.print(table + (classic && !TerminalOutput.isTerminal(out) ? "" : "\n"));
     }
 
     private static Long lag(Long offset, Long end) {

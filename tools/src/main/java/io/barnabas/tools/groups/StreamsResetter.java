@@ -1,6 +1,7 @@
 package io.barnabas.tools.groups;
 
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.TerminalOutput;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
@@ -118,9 +119,7 @@ public final class StreamsResetter extends AdminTool {
             throw new ToolException(
                     "java.lang.IllegalStateException",
                     "Consumer group '" + group + "' is still active and has following members: "
-                            + description.members().stream()
-                                    .map(StreamsResetter::text)
-                                    .toList()
+                            + description.members().stream().map(this::text).toList()
                             + ". Stop the application and try again. --force removes members that were killed.");
         }
         out.println("Force deleting all active members in the group: " + group);
@@ -131,14 +130,15 @@ public final class StreamsResetter extends AdminTool {
         }
     }
 
-    private static String text(MemberDescription member) {
+    private String text(MemberDescription member) {
         String partitions = member.assignment().topicPartitions().stream()
                 .sorted()
                 .map(TopicPartition::toString)
                 .collect(Collectors.joining(","));
         return "(memberId=" + member.consumerId() + ", groupInstanceId="
                 + member.groupInstanceId().orElse(null) + ", clientId=" + member.clientId() + ", host=" + member.host()
-                + ", assignment=(topicPartitions=" + partitions + "), targetAssignment=Optional.empty)";
+                + ", assignment=(topicPartitions=" + partitions
+                + (TerminalOutput.isTerminal(err) ? "))" : "), targetAssignment=Optional.empty)");
     }
 
     /** Returns whether all topics exist. */
@@ -203,9 +203,13 @@ public final class StreamsResetter extends AdminTool {
             throws InterruptedException {
         out.println("Following input topics offsets will be reset to (for consumer group " + group + ")");
         Map<TopicPartition, Long> offsets = new StreamsOffsets(cluster, group, out, err).of(partitions, options);
-        for (TopicPartition partition : partitions) {
-            out.println("Topic: " + partition.topic() + " Partition: " + partition.partition() + " Offset: "
-                    + offsets.get(partition));
+        if (TerminalOutput.isTerminal(out)) {
+            out.println(GroupTables.ofPlans(Map.of(group, offsets)) + "\n");
+        } else {
+            for (TopicPartition partition : partitions) {
+                out.println("Topic: " + partition.topic() + " Partition: " + partition.partition() + " Offset: "
+                        + offsets.get(partition));
+            }
         }
         return offsets;
     }

@@ -1,6 +1,7 @@
 package io.barnabas.tools.topics;
 
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.TerminalOutput;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
@@ -113,10 +114,11 @@ public final class TopicCommand extends Tool {
     }
 
     private int actionFailed(Throwable failure) {
-        out.println("Error while executing topic command : " + failure.getMessage());
+        out.println(
+                "Error while executing topic command : " + shownOn(out, failure).getMessage());
         out.flush();
         if (!(failure instanceof BootstrapException)) {
-            new ClientLogger("").error(LOGGER, logText(failure) + "\n");
+            log(shownOn(err, failure));
         }
         if (missing == null) {
             hint(failure);
@@ -124,6 +126,24 @@ public final class TopicCommand extends Tool {
             hint(missing);
         }
         return FAILURE;
+    }
+
+    private Throwable shownOn(PrintStream stream, Throwable failure) {
+        return missing != null && TerminalOutput.isTerminal(stream) ? notFound(options.topic) : failure;
+    }
+
+    private static ToolException notFound(String topic) {
+        return ToolException.illegal("Topic '" + topic + "' does not exist as expected");
+    }
+
+    private void log(Throwable failure) {
+        String text = logText(failure);
+        if (!TerminalOutput.isTerminal(err)) {
+            new ClientLogger("").error(LOGGER, text + "\n");
+        } else {
+            // If standard output is a terminal too, it has just shown the message.
+            err.println("ERROR " + (TerminalOutput.isTerminal(out) ? text.split(": ", 2)[0] : text));
+        }
     }
 
     private static String logText(Throwable failure) {
@@ -310,7 +330,7 @@ public final class TopicCommand extends Tool {
         if (found.isEmpty() && wanted != null && !wanted.isEmpty() && !options.ifExists) {
             // The spelling is Apache's, and scripts look for this line.
             missing = Hints.ofMissingTopic(wanted, known);
-            throw ToolException.illegal("Topic 'Optional[" + wanted + "]' does not exist as expected");
+            throw notFound("Optional[" + wanted + "]");
         }
         return found;
     }

@@ -1,5 +1,6 @@
 package io.barnabas.tools.transactions;
 
+import io.barnabas.cli.StandardStream;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.ListTransactionsOptions;
@@ -124,12 +125,18 @@ final class HangingTransactions {
         return false;
     }
 
+    private String onBroker() {
+        if (StandardStream.ERR.isTerminal()) {
+            return broker == null ? "" : " on broker " + broker;
+        }
+        return " on broker " + (broker == null ? "Optional.empty" : "Optional[" + broker + "]");
+    }
+
     private List<Open> openIn(List<TopicPartition> partitions) throws InterruptedException {
         List<Open> found = new ArrayList<>();
         for (int from = 0; from < partitions.size(); from += MOST_AT_ONCE) {
             List<TopicPartition> some = partitions.subList(from, Math.min(partitions.size(), from + MOST_AT_ONCE));
-            String failed = "Failed to describe producers for " + some.size() + " partitions on broker "
-                    + (broker == null ? "Optional.empty" : "Optional[" + broker + "]");
+            String failed = "Failed to describe producers for " + some.size() + " partitions" + onBroker();
             Map<TopicPartition, CompletableFuture<List<ProducerState>>> asked = broker == null
                     ? admin.describeProducers(some, CallOptions.DEFAULT)
                     : admin.describeProducersOn(broker, some, CallOptions.DEFAULT);

@@ -1,5 +1,6 @@
 package io.barnabas.tools.transactions;
 
+import io.barnabas.tools.Columns;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ final class TabbedTable {
     void add(Object... cells) {
         String[] row = new String[cells.length];
         for (int i = 0; i < cells.length; i++) {
-            row[i] = String.valueOf(cells[i]);
+            row[i] = Columns.cell(String.valueOf(cells[i]));
         }
         rows.add(row);
     }

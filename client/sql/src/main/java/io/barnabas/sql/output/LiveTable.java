@@ -1,5 +1,6 @@
 package io.barnabas.sql.output;
 
+import io.barnabas.cli.TerminalOutput;
 import java.io.PrintStream;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -94,10 +95,10 @@ public final class LiveTable extends ResultPrinter {
         if (!changed) {
             return;
         }
-        StringBuilder text = new StringBuilder();
         if (shownLines > 0) {
-            text.append(String.format(ERASE_LINES, shownLines));
+            TerminalOutput.control(out, String.format(ERASE_LINES, shownLines));
         }
+        StringBuilder text = new StringBuilder();
         if (!headerIsFixed) {
             appendLine(text, names);
             appendLine(text, Arrays.stream(widths).mapToObj("-"::repeat).toList());

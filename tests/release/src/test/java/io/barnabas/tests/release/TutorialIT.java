@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.common.Await;
+import io.barnabas.common.ShellWord;
 import io.barnabas.tests.integration.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ class TutorialIT {
         List<TutorialStep> steps = TutorialStep.parse(Files.readString(top.resolve("docs/tutorial.md")));
         assertFalse(steps.isEmpty());
         try (PrivateMachine machine = new PrivateMachine(top)) {
-            for (String check : List.of("type java ps netstat", "python3 -c 'import ensurepip'")) {
+            for (String check : List.of("type java ps netstat script", "python3 -c 'import ensurepip'")) {
                 RunningProcess process = machine.start(check);
                 assumeTrue(process.awaitExit(LIMIT) == 0, () -> "a program is missing: " + process.out());
             }
@@ -64,7 +65,11 @@ class TutorialIT {
     }
 
     private static List<String> run(PrivateMachine machine, TutorialStep step) {
-        RunningProcess process = machine.start(step.input());
+        RunningProcess process = machine.start(
+                step.has("tty")
+                        ? "NO_COLOR=1 script -qc "
+                                + ShellWord.quote(step.input().strip()) + " /dev/null"
+                        : step.input());
         process.awaitExit(LIMIT);
         return process.out();
     }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  *   <li>{@code may add: REGEX}: a further line may appear if it has a match.
  *   <li>{@code terminal: N}: the command keeps running there. The output is what that terminal has shown since its last step.
  *   <li>{@code ctrl-c}: the reader first stops the command of that terminal.
+ *   <li>{@code tty}: the command prints something else into a pipe, so it runs on a pseudo-terminal.
  *   <li>{@code file: NAME}: the reader saves the block.
  *   <li>{@code download}: the command needs the network, so it runs before all others. It only has to succeed.
  * </ul>
@@ -35,7 +36,7 @@ record TutorialStep(int line, Map<String, String> notes, String input, String ou
     private static final Pattern STEP = Pattern.compile("(?m)^(?=<!--|```)(?<notes>(?:<!--.*\n)*)"
             + "(?s:```(?:sh|java|python)\n(?<input>.*?)^```\n)?(?s:```text\n(?<output>.*?)^```\n)?");
     private static final Pattern NOTE =
-            Pattern.compile("<!-- (repeat|varies|any order|may add|terminal|ctrl-c|file|download)(?:: (.+))? -->");
+            Pattern.compile("<!-- (repeat|varies|any order|may add|terminal|ctrl-c|tty|file|download)(?:: (.+))? -->");
 
     /** Fails for a block or a note that the test would leave out. */
     static List<TutorialStep> parse(String page) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -101,6 +104,48 @@ class NewcomerMistakesIT {
         return Stream.of(connecting(), topics(), writing(), reading(), tools())
                 .flatMap(List::stream)
                 .map(mistake -> DynamicTest.dynamicTest(mistake.name(), mistake::play));
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "script has other options elsewhere")
+    void shouldPrintForAPersonOnlyOnAStreamThatIsATerminal() throws IOException {
+        // Given
+        Installation.write(
+                work.resolve("typed.sh"),
+                "run() { \"$BIN/$1.sh\" --bootstrap-server " + cluster.bootstrap() + " \"${@:2}\"; }",
+                "run kafka-topics --delete --topic order",
+                "run kafka-topics --delete --topic nothing 2> errors.txt",
+                "reset=(--reset-offsets --group $'a\\e[2J' --topic orders --to-earliest --dry-run --timeout 30000)",
+                "run kafka-consumer-groups \"${reset[@]}\"",
+                "run kafka-consumer-groups \"${reset[@]}\" > plan.txt");
+        Map<String, String> environment =
+                Map.of("BIN", Installation.HOME.resolve("bin").toString(), "TERM", "xterm", "NO_COLOR", "");
+
+        // When
+        try (RunningProcess terminal = RunningProcess.start(
+                "terminal", work, environment, List.of("script", "-qec", "bash typed.sh", "/dev/null"))) {
+            assertEquals(0, terminal.awaitExit(LIMIT), terminal::transcript);
+
+            // Then
+            assertEquals(
+                    List.of(
+                            "Error while executing topic command : Topic 'order' does not exist as expected",
+                            "ERROR java.lang.IllegalArgumentException",
+                            "\033[36mHint: did you mean the topic 'orders'?\033[0m",
+                            "Error while executing topic command : Topic 'nothing' does not exist as expected",
+                            "",
+                            "GROUP           TOPIC           PARTITION  NEW-OFFSET",
+                            "a\\u001b[2J      orders          0          0",
+                            "a\\u001b[2J      orders          1          0",
+                            "a\\u001b[2J      orders          2          0"),
+                    terminal.out());
+        }
+        String errors = Files.readString(work.resolve("errors.txt"));
+        assertTrue(
+                errors.contains("IllegalArgumentException: Topic 'Optional[nothing]'") && !errors.contains("\033"),
+                errors);
+        String plan = Files.readString(work.resolve("plan.txt"));
+        assertTrue(plan.contains("NEW-OFFSET     a\033[2J "), plan);
     }
 
     private static List<Mistake> connecting() {
