@@ -6,8 +6,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.barnabas.common.TextFiles;
 import io.barnabas.tools.TerseException;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,7 +53,15 @@ record JsonLines<H, E>(String kind, Class<H> headerType, Class<E> entryType) {
      * @throws TerseException if the file has another format, or is damaged
      */
     <T> T read(Path file, BiFunction<H, List<E>, T> content) throws IOException {
-        List<String> lines = Files.readAllLines(file, ISO_8859_1);
+        List<String> lines;
+        // Windows PowerShell redirects a command's output into UTF-16.
+        try (InputStream in = Files.newInputStream(file)) {
+            lines = new BufferedReader(new InputStreamReader(TextFiles.withoutMark(in), ISO_8859_1))
+                    .lines()
+                    .toList();
+        } catch (UncheckedIOException e) {
+            throw new TerseException(file + " cannot be read, or is cut off: " + e.getCause());
+        }
         if (lines.isEmpty()) {
             throw new TerseException(file + " is empty. The command that should have written it may have failed.");
         }

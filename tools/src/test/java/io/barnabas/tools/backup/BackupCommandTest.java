@@ -26,6 +26,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -218,6 +219,8 @@ class BackupCommandTest {
 
         Files.delete(backup);
         backUp();
+        // As Windows PowerShell would save it.
+        Files.writeString(backup, Files.readString(backup).replace("\n", "\r\n"), StandardCharsets.UTF_16);
         restore(0, false, "--execute");
         assertFalse(client.getChildren().forPath(fresh + "/brokers").contains("left"));
         assertEquals(Fixtures.CLUSTER, ClusterIdZNode.decode(client.getData().forPath(fresh + ClusterIdZNode.PATH)));
