@@ -49,6 +49,7 @@ public final class ConsoleProducer extends Tool {
     private final SendFailures failures;
     private final AtomicLong sent = new AtomicLong();
     private volatile BootstrapException unreachable;
+    private volatile boolean exiting;
     private String lastHint;
 
     /** @param terminal whether the input is a terminal */
@@ -82,6 +83,7 @@ public final class ConsoleProducer extends Tool {
         // Sends the typed records even after ctrl-C, if a broker is reachable.
         Thread onExit = new Thread(
                 () -> {
+                    exiting = true;
                     producer.close(CLOSE_ON_EXIT_MS);
                     failures.report(sent.get(), err);
                 },
@@ -93,6 +95,11 @@ public final class ConsoleProducer extends Tool {
         try {
             MisspeltTopic.report(options.topic, producerSettings, this::hint);
             sendAll(reader, producer);
+        } catch (IllegalStateException e) {
+            // After Ctrl-C, the hook closes the producer while there may be more input.
+            if (!exiting) {
+                throw e;
+            }
         } finally {
             producer.close();
         }
