@@ -43,6 +43,10 @@ final class IndentingLayout extends Layout {
         }
     }
 
+    static void dropAll() {
+        LogManager.getLoggerRepository().setThreshold(Level.OFF);
+    }
+
     /** The usual stack trace, with the later lines of each exception's message indented. */
     private static String[] stackTrace(Throwable thrown, UnaryOperator<String> indent) {
         String[] lines = DefaultThrowableRenderer.render(thrown);

@@ -27,6 +27,15 @@ public final class LogText {
         }
     }
 
+    /** Drops all later entries of this process's log, so that the reason for its exit is the last line. */
+    public static void endLog() {
+        try {
+            IndentingLayout.dropAll();
+        } catch (LinkageError expected) {
+            // Another logging backend goes on writing.
+        }
+    }
+
     /** Replaces line breaks and other control characters with their codes, for a log with exactly one line per event. */
     public static String escape(String text) {
         return CONTROL.matcher(String.valueOf(text)).replaceAll(LogText::code);

@@ -62,18 +62,37 @@ final class EmptyServerElection extends FastLeaderElection {
 
     /** Runs a member of an ensemble. It uses this election if it starts without data, unless the settings turn that off. */
     static final class Launcher extends org.apache.zookeeper.server.quorum.QuorumPeerMain {
+        private final Runnable onReady;
+
+        /** @param onReady called after each election, when this server accepts clients */
+        Launcher(Runnable onReady) {
+            this.onReady = onReady;
+        }
+
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
-            return "false".equalsIgnoreCase(System.getProperty(PROPERTY)) ? super.getQuorumPeer() : new Server();
+            return new Server(onReady);
         }
     }
 
     private static final class Server extends QuorumPeer {
-        Server() throws SaslException {}
+        private final Runnable onReady;
+
+        Server(Runnable onReady) throws SaslException {
+            this.onReady = onReady;
+        }
+
+        @Override
+        public void setZabState(ZabState state) {
+            super.setZabState(state);
+            if (state == ZabState.BROADCAST) {
+                onReady.run();
+            }
+        }
 
         @Override
         protected Election createElectionAlgorithm(int algorithm) {
-            if (hasData(this)) {
+            if ("false".equalsIgnoreCase(System.getProperty(PROPERTY)) || hasData(this)) {
                 return super.createElectionAlgorithm(algorithm);
             }
             QuorumCnxManager connections = createCnxnManager();

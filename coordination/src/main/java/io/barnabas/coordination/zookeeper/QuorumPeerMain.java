@@ -1,21 +1,26 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.common.LogText;
+import io.barnabas.common.StartReport;
 import io.barnabas.common.TextFiles;
 import io.barnabas.common.network.Loopback;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.apache.zookeeper.common.X509Util;
 import org.apache.zookeeper.server.DatadirCleanupManager;
+import org.apache.zookeeper.server.ExitCode;
 import org.apache.zookeeper.server.ServerConfig;
 import org.apache.zookeeper.server.ZooKeeperServerMain;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
+import org.apache.zookeeper.util.ServiceUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -52,11 +57,15 @@ public final class QuorumPeerMain {
             if (Boolean.getBoolean("zookeeper." + Loopback.SETTING) && listensOnLocalhost(config)) {
                 LoopbackRelay.open(config.getClientPortAddress());
             }
+            ServiceUtils.setSystemExitProcedure(QuorumPeerMain::onFatalError);
             run(config);
         } catch (MistakeException e) {
             exit(e.getMessage(), EXIT_MISTAKE);
         } catch (IOException | AdminServerException e) {
             exit("ZooKeeper cannot start: " + text(e), EXIT_FAILURE);
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(QuorumPeerMain.class).error("Unexpected error during the start", e);
+            exit("ZooKeeper cannot start: " + deepest(e), EXIT_FAILURE);
         }
         System.exit(0);
     }
@@ -155,12 +164,43 @@ public final class QuorumPeerMain {
                         config.getPurgeInterval())
                 .start();
         if (config.isDistributed()) {
-            new EmptyServerElection.Launcher().runFromConfig(config);
+            new EmptyServerElection.Launcher(() -> onReady(config)).runFromConfig(config);
         } else {
             ServerConfig standalone = new ServerConfig();
             standalone.readFrom(config);
-            new ZooKeeperServerMain().runFromConfig(standalone);
+            ZooKeeperServerMain server = new ZooKeeperServerMain() {
+                @Override
+                protected void serverStarted() {
+                    onReady(config);
+                }
+            };
+            server.runFromConfig(standalone);
         }
+    }
+
+    private static void onReady(QuorumPeerConfig config) {
+        LoggerFactory.getLogger(QuorumPeerMain.class).info("ZooKeeper is ready on {}", clientPorts(config));
+        StartReport.up();
+    }
+
+    /** For example, "port 2181 and TLS port 2182". */
+    static String clientPorts(QuorumPeerConfig config) {
+        List<String> ports = new ArrayList<>();
+        if (config.getClientPortAddress() != null) {
+            ports.add("port " + config.getClientPortAddress().getPort());
+        }
+        if (config.getSecureClientPortAddress() != null) {
+            ports.add("TLS port " + config.getSecureClientPortAddress().getPort());
+        }
+        return ports.isEmpty() ? "no client port" : String.join(" and ", ports);
+    }
+
+    /** ZooKeeper's own threads end the process through this method. Their last line would have only the code. */
+    private static void onFatalError(int code) {
+        String reason = code == ExitCode.UNABLE_TO_BIND_QUORUM_PORT.getValue()
+                ? "its election port cannot be opened. Stop what listens there, or correct this server's line server.N."
+                : "the last ERROR in its log says why.";
+        exit("ZooKeeper exits with code " + code + ": " + reason, code);
     }
 
     private static String text(Throwable thrown) {
@@ -176,6 +216,9 @@ public final class QuorumPeerMain {
     }
 
     private static void exit(@Nullable String line, int code) {
+        // Other threads, such as the purge of old snapshots, must not log after the reason.
+        LogText.endLog();
+        StartReport.failed(String.valueOf(line));
         System.err.println(line);
         System.exit(code);
     }

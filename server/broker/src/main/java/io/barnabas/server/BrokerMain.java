@@ -3,6 +3,7 @@ package io.barnabas.server;
 import io.barnabas.common.AppInfo;
 import io.barnabas.common.Failures;
 import io.barnabas.common.LogText;
+import io.barnabas.common.StartReport;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.DataFolder;
 import io.barnabas.common.config.PrivateTmp;
@@ -41,16 +42,25 @@ public final class BrokerMain {
         LogText.protectLog();
         KafkaConfig config = readConfig(commandLine);
         KafkaServer server = new KafkaServer(config);
-        // The hook also runs when startup exits below; shutdown of a server that is half there is part of its contract.
         Runtime.getRuntime().addShutdownHook(new Thread(server::shutdown, "kafka-shutdown-hook"));
         try {
             server.startup();
         } catch (StartupException e) {
-            exit("Exiting Kafka due to fatal exception during startup: " + e.getMessage(), null);
+            abandon(server, e.getMessage());
         } catch (RuntimeException | Error e) {
-            exit("Exiting Kafka due to fatal exception during startup.", e);
+            LOG.error("Fatal error during KafkaServer startup. Prepare to shutdown", e);
+            abandon(server, e.toString());
         }
         server.awaitShutdown();
+    }
+
+    /** Stops the parts that have started before it logs the reason, because people read the last line. */
+    private static void abandon(KafkaServer server, String reason) {
+        try {
+            server.shutdown();
+        } finally {
+            exit("Exiting Kafka due to fatal exception during startup: " + reason);
+        }
     }
 
     private static KafkaConfig readConfig(BrokerCommandLine commandLine) {
@@ -63,12 +73,12 @@ public final class BrokerMain {
             CONFIG_LOG.info(
                     "Settings that differ from the defaults: {}", String.join(", ", config.describeNonDefaults()));
             config.warnings().forEach(CONFIG_LOG::warn);
-            Consumer<String> refuse = refusal -> exit("Exiting Kafka due to fatal exception: " + refusal, null);
+            Consumer<String> refuse = refusal -> exit("Exiting Kafka due to fatal exception: " + refusal);
             config.refusals().forEach(refuse);
             temporaryData(config, PrivateTmp.ofThisProcess()).forEach(refuse);
             return config;
         } catch (ConfigException e) {
-            exit("Exiting Kafka due to fatal exception: " + e.explanation(), null);
+            exit("Exiting Kafka due to fatal exception: " + e.explanation());
             throw e;
         }
     }
@@ -87,8 +97,9 @@ public final class BrokerMain {
         return refusals.stream().flatMap(Optional::stream);
     }
 
-    private static void exit(String message, Throwable bug) {
-        LOG.error(message, bug);
+    private static void exit(String message) {
+        LOG.error(message);
+        StartReport.failed(message);
         System.exit(1);
     }
 

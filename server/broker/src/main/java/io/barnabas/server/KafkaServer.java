@@ -1,6 +1,7 @@
 package io.barnabas.server;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.StartReport;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.config.ConfigException;
@@ -217,6 +218,7 @@ public final class KafkaServer {
         if (isServing) {
             BrokerMain.logVersion(startTimeMs);
             LOG.info("{}started", id);
+            StartReport.up();
         }
     }
 

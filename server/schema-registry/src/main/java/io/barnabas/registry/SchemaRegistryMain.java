@@ -2,6 +2,7 @@ package io.barnabas.registry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.common.LogText;
+import io.barnabas.common.StartReport;
 import io.barnabas.common.TextFiles;
 import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.common.config.ConfigException;
@@ -33,19 +34,21 @@ public final class SchemaRegistryMain {
         }
         loadLibrariesInBackground();
         LogText.protectLog();
-        try {
-            SchemaRegistry registry = new SchemaRegistry(new RegistryConfig(read(Path.of(args[0]))));
+        // A failed start closes the registry before it logs the reason, because people read the last line.
+        try (SchemaRegistry registry = new SchemaRegistry(new RegistryConfig(read(Path.of(args[0]))))) {
             Runtime.getRuntime().addShutdownHook(new Thread(registry::close, "registry-shutdown"));
             registry.start();
+            StartReport.up();
             new CountDownLatch(1).await();
         } catch (ConfigException e) {
-            exit(e.explanation(), null);
+            exit(e.explanation());
         } catch (ApiException e) {
-            exit(e.error() + ": " + e.getMessage(), null);
+            exit(e.error() + ": " + e.getMessage());
         } catch (IOException e) {
-            exit(e.getMessage(), null);
+            exit(e.getMessage());
         } catch (RuntimeException | Error e) {
-            exit("unexpected error", e);
+            LOG.error("Unexpected error during the start", e);
+            exit(e.toString());
         }
     }
 
@@ -73,8 +76,10 @@ public final class SchemaRegistryMain {
         return settings;
     }
 
-    private static void exit(String reason, Throwable bug) {
-        LOG.error("The schema registry cannot start: {}", reason, bug);
+    private static void exit(String reason) {
+        String line = "The schema registry cannot start: " + reason;
+        LOG.error(line);
+        StartReport.failed(line);
         System.exit(1);
     }
 }

@@ -96,7 +96,8 @@ class LaunchersTest {
         Path out = dir.resolve("zookeeper.out");
         Process server = start(out, dir.resolve("zookeeper.err"), QuorumPeerMain.class, properties.toString());
         try {
-            Await.until("listens", () -> answers(port));
+            Await.until("says that it is ready", () -> read(out).contains("ZooKeeper is ready on port " + port));
+            assertTrue(answers(port));
             String address = "127.0.0.1:" + port;
 
             // When

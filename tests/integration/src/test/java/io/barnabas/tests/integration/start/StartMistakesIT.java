@@ -45,6 +45,11 @@ class StartMistakesIT {
         assertFalse(process.said("\tat "), () -> "a stack trace\n" + process.transcript());
     }
 
+    private static void assertLastLine(RunningProcess broker, String word) {
+        List<String> lines = broker.out();
+        assertTrue(lines.get(lines.size() - 1).contains(word), broker::transcript);
+    }
+
     @Test
     void shouldNameTheMissingZooKeeper() {
         try (LocalCluster cluster = new LocalCluster(work)) {
@@ -99,7 +104,9 @@ class StartMistakesIT {
                 ServerSocket holder = new ServerSocket(cluster.brokerPort, 50, InetAddress.getLoopbackAddress())) {
             cluster.startZooKeeper();
             assertTrue(holder.isBound());
-            assertRefused(cluster.launchBroker(), "" + cluster.brokerPort, "in use");
+            RunningProcess broker = cluster.launchBroker();
+            assertRefused(broker, "" + cluster.brokerPort, "in use");
+            assertLastLine(broker, "in use");
         }
     }
 
