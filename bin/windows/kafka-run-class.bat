@@ -48,6 +48,8 @@ if not defined KAFKA_JVM_PERFORMANCE_OPTS set "KAFKA_JVM_PERFORMANCE_OPTS=%colle
 if not defined KAFKA_LOG4J_OPTS set KAFKA_LOG4J_OPTS="-Dlog4j.configuration=file:%base_dir%\config\%log4j_file%"
 set "log_name="
 if "%BARNABAS_SERVER%"=="zookeeper" set "log_name=-Dkafka.logs.name=zookeeper"
+rem Windows does not tell kafka-server-stop.bat the working directory of a process. The dot keeps a backslash from escaping the quote.
+set "start_dir=-Dbarnabas.start.dir=%CD%\."
 
 rem A command does not open the port of the server beside it.
 set "jmx=-Dcom.sun.management.jmxremote"
@@ -89,4 +91,4 @@ if defined CLASSPATH set "class_path=%class_path%;%CLASSPATH%"
 rem Without these, Java 24 and newer warn of native code and of sun.misc.Unsafe. Older ones accept them too.
 set "access=--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow"
 
-"%java%" %KAFKA_HEAP_OPTS% %KAFKA_JVM_PERFORMANCE_OPTS% %access% %KAFKA_JMX_OPTS% "-Dbarnabas.home=%base_dir%" "-Dkafka.logs.dir=%LOG_DIR%" %log_name% %KAFKA_LOG4J_OPTS% %KAFKA_OPTS% -cp "%class_path%" %*
+"%java%" %KAFKA_HEAP_OPTS% %KAFKA_JVM_PERFORMANCE_OPTS% %access% %KAFKA_JMX_OPTS% "-Dbarnabas.home=%base_dir%" "-Dkafka.logs.dir=%LOG_DIR%" "%start_dir%" %log_name% %KAFKA_LOG4J_OPTS% %KAFKA_OPTS% -cp "%class_path%" %*

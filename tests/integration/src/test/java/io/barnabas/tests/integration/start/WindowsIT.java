@@ -132,6 +132,20 @@ class WindowsIT {
         assertTrue(second.said("'orders' holds 10 events"), second.transcript());
     }
 
+    @Test
+    void shouldStopNothingForAnUnknownArgument() {
+        for (String script : List.of("kafka-server-stop.bat", "zookeeper-server-stop.bat")) {
+            for (String argument : List.of("--help", "2")) {
+                RunningProcess stop = wine.start(work, script, "-daemon", "server.properties", argument);
+
+                assertEquals(1, stop.awaitExit(LIMIT), stop::transcript);
+                assertTrue(stop.said("USAGE: " + script), stop::transcript);
+                assertEquals(
+                        script.startsWith("kafka") && argument.equals("2"), stop.said("--node-id=2"), stop::transcript);
+            }
+        }
+    }
+
     private RunningProcess quickstart() {
         RunningProcess script = wine.start(work, work.resolve("bin/windows/quickstart.bat"));
         assertEquals(0, script.awaitExit(LIMIT.multipliedBy(2)), script::transcript);
