@@ -52,6 +52,23 @@ java_pids() {
   done
 }
 
+# is_start_argument WORD: true for -daemon and the path of a settings file, which many service files also pass to the stop script.
+is_start_argument() {
+  case $1 in
+    -daemon | '') ;;
+    -* | *node-id=* | *process-role=*) false ;;
+    *.properties | *.cfg | *.conf) ;;
+    *) [[ $1 = *[./]* && -f $1 ]] ;;
+  esac
+}
+
+# refuse_stop WORD USAGE [ADVICE]: ends a stop script. A mistyped selection, or a question such as --help, must not stop all servers.
+refuse_stop() {
+  echo "USAGE: $0 $2" >&2
+  case $1 in -h | --help) ;; *) echo "Nothing was stopped, because the argument '$1' is unknown.${3:+ $3}" >&2 ;; esac
+  exit 1
+}
+
 # listens HOST PORT
 listens() { (exec 3<> "/dev/tcp/$1/$2") 2> /dev/null; }
 

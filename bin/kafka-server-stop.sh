@@ -7,9 +7,11 @@ for argument in "$@"; do
     --node-id=?*) key='(node|broker)\.id' wanted=${argument#*=} ;;
     # As in Apache's script, an id takes precedence.
     --process-role=?*) [ -n "$key" ] || key='process\.roles' wanted=${argument#*=} ;;
-    # A mistyped selection must not stop all brokers. Other words are ignored: many service files pass -daemon and server.properties.
-    -daemon) ;;
-    -* | *node-id=* | *process-role=*) echo "USAGE: $0 [--node-id=ID | --process-role=ROLE]" >&2; exit 1 ;;
+    *)
+      is_start_argument "$argument" && continue
+      id=${argument##*=}
+      [[ $id =~ ^[0-9]+$ ]] || id=ID
+      refuse_stop "$argument" "[--node-id=ID | --process-role=ROLE]" "To stop one broker, use --node-id=$id" ;;
   esac
 done
 

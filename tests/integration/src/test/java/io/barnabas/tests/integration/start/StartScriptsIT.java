@@ -318,15 +318,23 @@ class StartScriptsIT {
         "-h, ''",
         "-node-id=1, ''",
         "node-id=1, ''",
-        "-daemon, 101 102"
+        "2, ''",
+        "--help, ''",
+        "now, ''",
+        "-daemon, 101 102",
+        "/etc/kafka/server.properties, 101 102",
+        "config/broker.settings, 101 102"
     })
     void shouldStopOnlyTheBrokerThatWasNamed(String argument, String signalled) throws IOException {
         // Given: an invented list of processes, and a kill that only prints
         Installation.write(work.resolve("broker 1.properties"), "#broker.id=2", "broker.id = 1");
         Installation.write(work.resolve("2.properties"), "node.id=2");
+        Installation.write(work.resolve("2"));
+        Installation.write(Files.createDirectory(work.resolve("config")).resolve("broker.settings"));
         Path copy = Files.copy(Path.of(script("kafka-server-stop.sh")), work.resolve("stop.sh"));
         Installation.write(
                 work.resolve("functions.bash"),
+                Files.readString(Path.of(script("functions.bash"))),
                 "java_pids() { echo 101 102; }",
                 "command_line() { case $1 in",
                 "  101) echo java kafka.Kafka " + work + "/broker 1.properties ;;",
@@ -344,15 +352,30 @@ class StartScriptsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"zookeeper-server-stop.sh", "schema-registry-stop.sh", "quickstart.sh"})
-    void shouldOnlyPrintItsUsageWhenAskedForHelp(String name) throws IOException {
+    @CsvSource({
+        "zookeeper-server-stop.sh, --help, USAGE",
+        "schema-registry-stop.sh, --help, USAGE",
+        "quickstart.sh, --help, USAGE",
+        "zookeeper-server-stop.sh, 2, Nothing was stopped",
+        "schema-registry-stop.sh, status, Nothing was stopped",
+        "kafka-server-stop.sh, 2, use --node-id=2",
+        // Bash makes the en dash, because the locale of this JVM may lack it.
+        "kafka-server-stop.sh, $'\\342\\200\\223node-id=2', use --node-id=2",
+        "zookeeper-server-stop.sh, $'\\342\\200\\223help', Nothing was stopped"
+    })
+    void shouldOnlyPrintItsUsageForAnUnknownArgument(String name, String argument, String advice) throws IOException {
         // Given: a copy outside of the checkout, which can build nothing and finds no real server
         Path bin = Files.createDirectories(work.resolve("bin"));
         Path copy = Files.copy(Path.of(script(name)), bin.resolve(name));
-        Installation.write(bin.resolve("functions.bash"), "java_pids() { echo 101; }", "kill() { echo killed; }");
+        Installation.write(
+                bin.resolve("functions.bash"),
+                Files.readString(Path.of(script("functions.bash"))),
+                "java_pids() { echo 101; }",
+                "kill() { echo killed; }");
 
         // When
-        RunningProcess help = RunningProcess.start("help", work, Map.of(), List.of(copy.toString(), "--help"));
+        RunningProcess help = RunningProcess.start(
+                "help", work, Map.of(), List.of("bash", "-c", "\"$0\" " + argument, copy.toString()));
 
         // Then
         assertEquals(1, help.awaitExit(LIMIT), help.transcript());
