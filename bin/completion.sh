@@ -5,7 +5,7 @@
 #
 # The commands themselves answer, so there is no list that could be out of date. Without an answer, file names are completed.
 
-_barnabas_bin=$(cd "$(dirname "${BASH_SOURCE[0]:-$0}")" > /dev/null && pwd)
+_barnabas_bin=$(dirname "$(readlink -f "${BASH_SOURCE[0]:-$0}")")
 
 # _barnabas_candidates COMMAND WORD...: prints the candidates for the last word. It never installs or builds anything.
 _barnabas_candidates() {

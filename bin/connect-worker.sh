@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Starts a worker of Apache Kafka Connect: connect-worker.sh NAME CLASS [-daemon] worker.properties [arguments...]
 # Called by the scripts of Connect and MirrorMaker, which give the name of the log and the class.
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 name=$1 class=$2
 shift 2
-bin_dir=$(dirname "$0")
-[ ! -L "$0" ] || bin_dir=$(dirname "$(readlink -f "$0")")
-source "$bin_dir/functions.bash"
-base_dir=$(cd "$bin_dir/.." && pwd)
+source "$(dirname "$0")/functions.bash"
+base_dir=$(installation)
+bin_dir=$base_dir/bin
 EXTRA_ARGS=${EXTRA_ARGS-"-name $name"}
 [ "$1" = -daemon ] && { EXTRA_ARGS="-daemon $EXTRA_ARGS"; shift; }
 

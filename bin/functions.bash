@@ -1,6 +1,14 @@
 #!/usr/bin/env bash
 # Functions that the other scripts share.
 
+# installation: prints the directory that holds bin/. It keeps the name of a link to the whole installation, such as /opt/barnabas.
+# It follows a link to bin/ alone, unless that link is in a directory with settings and jars of its own. Call it in a sub-shell.
+installation() {
+  CDPATH='' cd "${BASH_SOURCE[0]%/*}" || return
+  local top=${PWD%/*}
+  if [[ -d $top/config && (-d $top/libs || -d $top/scripts/distribution) ]]; then echo "$top"; else cd -P .. && pwd; fi
+}
+
 # property FILE KEY [DEFAULT]: the last setting of the key wins, as in Java.
 property() {
   local value

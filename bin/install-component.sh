@@ -5,9 +5,10 @@
 # user. If the installation cannot be written, they go to the same path below ~/.local/share/barnabas.
 # After bin/quickstart.sh, it first builds our own jars for the component. With BARNABAS_NO_INSTALL=1 it does neither.
 set -u
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 name=${1-}
-bin_dir=$(cd "$(dirname "$0")" && pwd)
-base_dir=${bin_dir%/*}
+source "$(dirname "$0")/functions.bash"
+base_dir=$(installation)
 pom=$base_dir/config/components/$name.xml
 user_dir=${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Writes lines of JSON as Avro records. Their schema: --property value.schema='{"type":...}'
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 case "$*" in
   *--line-reader[\ =]*) reader=() ;;
   *) reader=(--line-reader io.confluent.kafka.formatter.AvroMessageReader) ;;

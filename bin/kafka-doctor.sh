@@ -1,4 +1,5 @@
 #!/usr/bin/env bash
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 case " $* " in *\ --preflight[\ =]*)
   # The environment is that of a running broker. Its options must not reach this JVM: they would write to the broker's logs, and
   # take its ports and as much memory. The command gets them as text instead.

@@ -10,19 +10,15 @@
 # With BARNABAS_PRINT_COMMAND=1 it prints the command instead, one word per line, and leaves LOG_DIR alone.
 # The script avoids sub-processes, because they add to the start-up time of every tool.
 
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 if [ $# -lt 1 ]; then
   echo "USAGE: $0 [-daemon] [-name servicename] [-loggc] classname [opts]"
   exit 1
 fi
 
-# Finds the folder that holds bin/ without a sub-process. A symbolic link to a script is followed.
-self=$0
-while [ -L "$self" ]; do
-  link=$(readlink "$self")
-  case $link in /*) self=$link ;; *) self=${self%/*}/$link ;; esac
-done
-case $self in */*) bin_dir=${self%/*} ;; *) bin_dir=. ;; esac
-base_dir=$(cd "$bin_dir/.." && pwd)
+case $0 in */*) source "${0%/*}/functions.bash" ;; *) source ./functions.bash ;; esac
+base_dir=$(installation)
+bin_dir=$base_dir/bin
 
 daemon=false
 name=

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Starts a broker: kafka-server-start.sh [-daemon] server.properties [--override property=value]*
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 if [ $# -lt 1 ]; then
   echo "USAGE: $0 [-daemon] server.properties [--override property=value]*"
   exit 1

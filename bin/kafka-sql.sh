@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Runs SQL on topics: kafka-sql.sh "SELECT * FROM clicks". See --help.
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 log=OFF
 for option in "$@"; do [ "$option" != --debug ] || log=INFO; done
 # Flink changes the case of names in the default locale. In Turkish, "EARLIEST" would not become "earliest".

@@ -2,10 +2,11 @@
 # Builds if needed, starts ZooKeeper and a broker, creates the topic 'orders', writes events and reads them back. The script can
 # run again at any time. It uses the servers that are already running.
 set -u
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 [ $# -eq 0 ] || { echo "USAGE: $0 (starts ZooKeeper and a broker with an example topic, and takes no arguments)" >&2; exit 1; }
-bin_dir=$(cd "$(dirname "$0")" && pwd)
-source "$bin_dir/functions.bash"
-base_dir=$(cd "$bin_dir/.." && pwd)
+source "$(dirname "$0")/functions.bash"
+base_dir=$(installation)
+bin_dir=$base_dir/bin
 cd "$base_dir" || exit 1
 topic=orders
 wait_seconds=60

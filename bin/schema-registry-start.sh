@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Starts a schema registry: schema-registry-start.sh [-daemon] schema-registry.properties
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 if [ $# -lt 1 ]; then
   echo "USAGE: $0 [-daemon] schema-registry.properties"
   exit 1

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Starts a ZooKeeper server: zookeeper-server-start.sh [-daemon] zookeeper.properties
+[ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
 if [ $# -lt 1 ]; then
   echo "USAGE: $0 [-daemon] zookeeper.properties"
   exit 1

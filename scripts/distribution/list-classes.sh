@@ -4,7 +4,7 @@
 # It runs ZooKeeper, a broker, the schema registry and the tools on loopback, in a temporary folder.
 # bin/cds-archive.sh makes start-up archives from such lists, for any JDK.
 set -u
-base_dir=$(cd "$(dirname "$0")/../.." && pwd)
+base_dir=$(CDPATH='' cd "$(dirname "$0")/../.." && pwd)
 bin=$base_dir/bin
 source "$bin/functions.bash"
 lists=$base_dir/scripts/distribution/target/class-lists

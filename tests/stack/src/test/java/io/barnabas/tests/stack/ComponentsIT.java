@@ -51,6 +51,7 @@ class ComponentsIT {
     void makeComponent() throws IOException {
         Path script = Files.createDirectory(work.resolve("bin")).resolve("install-component.sh");
         Files.copy(Installation.HOME.resolve("bin/install-component.sh"), script, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(Installation.HOME.resolve("bin/functions.bash"), script.resolveSibling("functions.bash"));
         components = work.resolve("components");
         Path poms = Files.createDirectories(work.resolve("config/components"));
         Files.writeString(poms.resolve("demo.xml"), "<project/>\n");

@@ -9,6 +9,7 @@ import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.Ports;
 import io.barnabas.tests.integration.RunningProcess;
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -74,7 +75,7 @@ class StartScriptsIT {
         Path home = work.resolve("edited");
         Path bin = Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("libs"));
-        for (String name : List.of(script, "kafka-run-class.sh")) {
+        for (String name : List.of(script, "kafka-run-class.sh", "functions.bash")) {
             Files.copy(Installation.HOME.resolve("bin").resolve(name), bin.resolve(name));
         }
         Path copy = bin.resolve(script);
@@ -380,6 +381,43 @@ class StartScriptsIT {
         // Then
         assertEquals(1, help.awaitExit(LIMIT), help.transcript());
         assertTrue(String.join("\n", help.err()).startsWith("USAGE: "), help.transcript());
+        assertTrue(help.said(advice), help.transcript());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"links/first", "links/chained", "bin/NAME", "whole/bin/NAME"})
+    void shouldFindTheInstallationThroughLinksAndWithCdpath(String link) throws IOException {
+        // Given: CDPATH leads to other directories with the same names
+        Path links = Files.createDirectory(work.resolve("links"));
+        Files.createDirectories(work.resolve("other/bin"));
+        Files.createDirectories(work.resolve("other/whole/bin"));
+        Path bin = Files.createSymbolicLink(work.resolve("bin"), Installation.HOME.resolve("bin"));
+        Path whole = Files.createSymbolicLink(work.resolve("whole"), Installation.HOME);
+        Path home = link.startsWith("whole") ? work.toRealPath().resolve("whole") : Installation.HOME.toRealPath();
+        for (String name : List.of("kafka-topics.sh", "kafka-server-start.sh", "kafka-dev.sh", "kafka-run-class.sh")) {
+            Path first = Files.createSymbolicLink(links.resolve("first"), Path.of("../bin", name));
+            Path chained = Files.createSymbolicLink(links.resolve("chained"), Path.of("first"));
+
+            // When
+            List<String> arguments =
+                    commandLine(Map.of("CDPATH", work + "/other"), "env", link.replace("NAME", name), "argument");
+
+            // Then
+            assertTrue(arguments.contains("-Dbarnabas.home=" + home), arguments::toString);
+            Files.delete(first);
+            Files.delete(chained);
+        }
+        // JUnit would warn of links that leave its directory.
+        Files.delete(bin);
+        Files.delete(whole);
+    }
+
+    @Test
+    void shouldFollowALinkInEveryScript() throws IOException {
+        for (File file : Installation.HOME.resolve("bin").toFile().listFiles(File::isFile)) {
+            String text = Files.readString(file.toPath());
+            assertTrue(!text.contains("dirname \"$0\"") || text.contains("readlink -f \"$0\""), file::toString);
+        }
     }
 
     @ParameterizedTest
