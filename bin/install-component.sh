@@ -38,8 +38,15 @@ take_lock() {
   trap 'say; die "the installation was interrupted."' INT TERM HUP
 }
 
+# Maven may put an escape code before its first line. Its start script and the JVM do not mark their errors at all.
 show_errors() {
-  sed -n 's/^\[ERROR\] //p' "$new.log" | grep -v -e '^$' -e '^\[Help' -e '^To see' -e '^Re-run' -e '^For more' | head -n 5 >&2
+  local errors
+  errors=$(sed -n 's/^[^ ]*\[ERROR\] //p' "$new.log" | grep -v -e '^$' -e '^\[Help' -e '^To see' -e '^Re-run' -e '^For more' | head -n 5)
+  [ -n "$errors" ] || errors=$(tail -n 5 "$new.log")
+  say "${errors:-Maven ended without a message.}"
+  case $errors in *'Could not create local repository'*)
+    die "Maven needs a directory that this user may write. Name one with MAVEN_OPTS=-Dmaven.repo.local=DIRECTORY, or install as another user."
+  esac
 }
 
 # has_own_jar FOLDER MODULE

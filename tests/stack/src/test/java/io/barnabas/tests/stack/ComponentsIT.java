@@ -38,6 +38,7 @@ class ComponentsIT {
             "rm",
             "sed",
             "sleep",
+            "tail",
             "touch");
 
     @TempDir
@@ -148,6 +149,30 @@ class ComponentsIT {
             assertEquals(1, failed.awaitExit(LIMIT));
             assertEquals("Could not transfer artifact", failed.err().get(1), failed::transcript);
             assertEquals(3, failed.err().size(), failed::transcript);
+        }
+    }
+
+    @Test
+    void shouldTellAUserWithoutAHomeDirectoryWhatMavenNeeds() throws IOException {
+        addMaven("printf '\\033[0m[ERROR] Could not create local repository at /none/.m2\\n'", "exit 1");
+
+        try (RunningProcess failed = install()) {
+            assertEquals(1, failed.awaitExit(LIMIT));
+            assertEquals(
+                    "Could not create local repository at /none/.m2",
+                    failed.err().get(1),
+                    failed::transcript);
+            assertTrue(failed.said("MAVEN_OPTS=-Dmaven.repo.local="), failed::transcript);
+        }
+    }
+
+    @Test
+    void shouldShowWhyMavenCouldNotStart() throws IOException {
+        addMaven("echo 'JAVA_HOME is not defined correctly' >&2", "exit 1");
+
+        try (RunningProcess failed = install()) {
+            assertEquals(1, failed.awaitExit(LIMIT));
+            assertEquals("JAVA_HOME is not defined correctly", failed.err().get(1), failed::transcript);
         }
     }
 
