@@ -201,6 +201,9 @@ fi
 out_file=${BARNABAS_OUT_FILE-}
 ! $daemon || out_file=$LOG_DIR/$name.out
 [ -z "$out_file" ] || log4j_opts+=(-Dkafka.logs.console=outAppender "-Dkafka.logs.out=$out_file")
+# With -daemon, a server reports in this file that it is up, or why it exits. Nobody waits for a tool.
+start_file=
+[[ $daemon = false || $role = tool || $role = sql ]] || start_file=$LOG_DIR/.$name-start.$$
 [ $role != zookeeper ] || log4j_opts+=(-Dkafka.logs.name=zookeeper)
 if [ -z "${KAFKA_HEAP_OPTS-}" ]; then
   # Apache's maximum for Connect. Most workers need a tenth of it, so they begin small.
@@ -441,7 +444,7 @@ arguments=$#
 # shellcheck disable=SC2086
 set -- $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS $access_opts "${cds_opts[@]}" "${gc_opts[@]}" ${KAFKA_GC_LOG_OPTS-} $jmx_opts \
   $netty_opts $locale_opts $terminals "-Dbarnabas.home=$base_dir" "-Dkafka.logs.dir=$LOG_DIR" "${log4j_opts[@]}" ${KAFKA_LOG4J_OPTS-} ${KAFKA_OPTS-} \
-  -cp "$class_path" "${jvm_args[@]}" "$class" "$@"
+  ${start_file:+"-Dbarnabas.start.file=$start_file"} -cp "$class_path" "${jvm_args[@]}" "$class" "$@"
 
 if [ -n "${BARNABAS_PRINT_COMMAND-}" ]; then
   # The JVM honours quotes in its own variables, as xargs does.
@@ -456,17 +459,17 @@ fi
 
 if [ $role != tool ] || $daemon || $log_gc; then [ -d "$LOG_DIR" ] || mkdir -p "$LOG_DIR" 2>/dev/null; fi
 
-# The JVM would blame its -Xlog option, and with -daemon nobody would see the failure.
+# The JVM would blame its -Xlog option.
 cannot_write() {
   echo "Cannot write $1. Set LOG_DIR to a folder that this user may write, or change the owner." >&2
   exit 1
 }
 [[ ${#gc_opts[@]} = 0 || -w $gc_log || (-d $LOG_DIR && -w $LOG_DIR) ]] || cannot_write "$gc_log"
-! $daemon || { true > "$out_file"; } 2> /dev/null || cannot_write "$out_file"
+! $daemon || { true >> "$out_file"; } 2> /dev/null || cannot_write "$out_file"
 
 if $daemon; then
-  # The JVM appends, because log4j also writes to this file, and empties it when it is full.
-  (trap '' HUP INT QUIT; exec "$java" "$@") >> "$out_file" 2>&1 < /dev/null &
+  source "$bin_dir/daemon.bash"
+  start_daemon "$java" "$@" || exit
   # Not in the background, so that the server is the only process that is left.
   if $needs_archive; then
     echo "Preparing a file that makes later starts of $name faster (once; a few seconds)" >&2

@@ -49,11 +49,10 @@ show_progress() {
 
 # wait_until DESCRIPTION CLASS LOG COMMAND...: fails if the process dies first.
 wait_until() {
-  local what=$1 class=$2 log=$3 deadline=$((SECONDS + wait_seconds)) tries=0
+  local what=$1 class=$2 log=$3 deadline=$((SECONDS + wait_seconds))
   shift 3
   until "$@"; do
-    # The start script needs a moment to become the JVM. Until then, a missing process does not count as dead.
-    [ $((++tries)) -le 5 ] || runs "$class" || return 1
+    runs "$class" || return 1
     [ $SECONDS -lt $deadline ] || die "$what did not answer within $wait_seconds s; see $log."
     sleep 0.2
   done

@@ -47,6 +47,8 @@ class ServicesIT {
         Path bin = Files.createDirectories(home.resolve("bin"));
         for (String name : List.of(
                 "kafka-run-class.sh",
+                "functions.bash",
+                "daemon.bash",
                 "cds-archive.sh",
                 "kafka-server-start.sh",
                 "zookeeper-server-start.sh",
@@ -59,6 +61,7 @@ class ServicesIT {
                 "case $* in *-Xshare:dump*) for word; do",
                 "  case $word in " + ARCHIVE + "*) echo \"$@\" > \"${word#*=}\" ;; esac",
                 "done ;; esac",
+                "for word; do case $word in -Dbarnabas.start.file=*) echo up > \"${word#*=}\" ;; esac; done",
                 "printf '%s\\n' \"$@\"");
         Installation.write(home.resolve("release"), "JAVA_VERSION=\"17.0.1\"");
         Installation.write(Files.createDirectories(home.resolve("libs/cds")).resolve("broker.classlist"));
