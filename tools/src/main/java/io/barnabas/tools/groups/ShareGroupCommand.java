@@ -180,6 +180,7 @@ public final class ShareGroupCommand extends GroupTool {
         Map<String, String> failed = new TreeMap<>();
         List<String> deleted = new ArrayList<>();
         List<String> hints = new ArrayList<>();
+        Throwable refusal = null;
         for (var each : admin.describeShareGroups(groups).entrySet()) {
             String group = each.getKey();
             try {
@@ -195,6 +196,7 @@ public final class ShareGroupCommand extends GroupTool {
                 }
             } catch (ExecutionException e) {
                 failed.put(group, GroupCommandException.text(e.getCause(), DELETE_CALL));
+                refusal = e.getCause();
             }
         }
         if (failed.isEmpty()) {
@@ -209,6 +211,9 @@ public final class ShareGroupCommand extends GroupTool {
         }
         out.flush();
         hints.forEach(this::hint);
+        if (refusal != null) {
+            hint(reason(refusal));
+        }
         return FAILURE;
     }
 

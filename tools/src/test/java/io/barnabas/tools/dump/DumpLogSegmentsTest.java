@@ -332,6 +332,15 @@ class DumpLogSegmentsTest {
     }
 
     @Test
+    void shouldFailIfASnapshotIsTooDamagedToBeDumped() throws IOException {
+        Path snapshot = Files.write(folder.resolve(FIRST + ".snapshot"), new byte[3]);
+
+        assertEquals(1, dump("--files", snapshot.toString()));
+
+        assertTrue(err.startsWith("Snapshot failed schema validation"), err);
+    }
+
+    @Test
     void shouldCompareTheTimeIndexWithTheLog() throws IOException {
         write(batch(CompressionType.NONE, 0, "a", "b"), batch(CompressionType.NONE, 2, "c"));
         Files.write(folder.resolve(FIRST + ".index"), new byte[80]);

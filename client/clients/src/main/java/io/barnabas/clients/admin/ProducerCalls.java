@@ -1,5 +1,6 @@
 package io.barnabas.clients.admin;
 
+import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.VersionRange;
 import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.clients.admin.PartitionCalls.Inquiry;
@@ -176,7 +177,10 @@ final class ProducerCalls {
                 error.exception(start + "since the provided coordinator epoch " + spec.coordinatorEpoch()
                         + " has been fenced by the active coordinator");
             case REQUEST_TIMED_OUT, UNSUPPORTED_VERSION, NETWORK_EXCEPTION -> (RuntimeException) failure;
-            default -> error.exception(start + "due to unexpected error: " + failure.getMessage());
+            default ->
+                failure instanceof BootstrapException unreachable
+                        ? unreachable
+                        : error.exception(start + "due to unexpected error: " + failure.getMessage());
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.clients.admin;
 
+import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.VersionRange;
 import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.clients.admin.CoordinatorCalls.Inquiry;
@@ -129,7 +130,7 @@ final class TransactionCalls {
             case TRANSACTIONAL_ID_NOT_FOUND -> failure.error().exception(start + "because the ID could not be found");
             case UNSUPPORTED_VERSION, REQUEST_TIMED_OUT, NETWORK_EXCEPTION, UNKNOWN_SERVER_ERROR -> failure;
             default ->
-                ClientExceptions.isAuthentication(failure)
+                failure instanceof BootstrapException || ClientExceptions.isAuthentication(failure)
                         ? failure
                         : failure.error().exception(start + "due to unexpected error: " + failure.getMessage());
         };

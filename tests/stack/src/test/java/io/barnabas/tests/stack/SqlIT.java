@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.tests.integration.ExampleShell;
 import io.barnabas.tests.integration.Help;
 import io.barnabas.tests.integration.Installation;
+import io.barnabas.tests.integration.LocalCluster;
+import io.barnabas.tests.integration.Ports;
 import io.barnabas.tests.integration.RunningProcess;
+import io.barnabas.tests.integration.TestSecurity;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -120,6 +123,50 @@ class SqlIT {
                 RunningProcess query = sql(stopped, "--time-limit", "5", "SHOW TABLES")) {
             assertEquals(1, query.awaitExit(LIMIT), query::transcript);
             assertEquals(List.of("The time limit has passed before the statement could start."), errors(query));
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldNameAWrongPasswordAndAMissingPermission() {
+        // Given
+        String secured = "127.0.0.1:" + Ports.free();
+        String login = TestSecurity.jaas("PLAIN", "alice", "user_alice=\"alice-secret\"");
+        try (LocalCluster cluster = new LocalCluster(work)) {
+            cluster.startZooKeeper();
+            cluster.startBroker(
+                    "listeners=PLAINTEXT://" + cluster.bootstrap() + ",SASL_PLAINTEXT://" + secured,
+                    "sasl.enabled.mechanisms=PLAIN",
+                    "listener.name.sasl_plaintext.plain.sasl.jaas.config=" + login,
+                    "authorizer.class.name=kafka.security.authorizer.AclAuthorizer",
+                    "super.users=User:ANONYMOUS");
+            cluster.tool("kafka-topics.sh", "--create", "--topic", "clicks");
+            cluster.tool(
+                    "kafka-acls.sh",
+                    "--add --allow-principal User:alice --operation Describe --topic clicks".split(" "));
+            cluster.toolWithInput("{}\n", "kafka-console-producer.sh", "--topic", "clicks");
+
+            Map.of(login.replace("secret", "guess"), "Invalid username or password", login, "Not authorized")
+                    .forEach((jaas, cause) -> {
+                        Path settings = Installation.write(
+                                work.resolve("client.properties"),
+                                "security.protocol=SASL_PLAINTEXT",
+                                "sasl.mechanism=PLAIN",
+                                "sasl.jaas.config=" + jaas);
+
+                        // When
+                        RunningProcess query = Installation.run(
+                                work,
+                                Help.SQL,
+                                "--bootstrap-server=" + secured,
+                                "--schema-registry=http://127.0.0.1:" + Ports.free(),
+                                "--command-config=" + settings,
+                                "SELECT * FROM clicks");
+
+                        // Then
+                        assertEquals(1, query.awaitExit(LIMIT), query::transcript);
+                        assertTrue(query.said(cause), query::transcript);
+                    });
         }
     }
 
