@@ -47,7 +47,8 @@ fi
 defaults="listeners=http://127.0.0.1:8083"
 if ! grep -q '^[[:space:]]*plugin\.path' "$file"; then
   plugins=
-  for folder in "$libs/plugins" {"$base_dir","${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas"}/components/tables; do
+  user_dir=${XDG_DATA_HOME:-~/.local/share}/barnabas
+  for folder in "$libs/plugins" {"$base_dir","$user_dir"}/components/tables; do
     [ -d "$folder" ] && plugins+=${plugins:+,}$folder
   done
   defaults+=$'\n'$(print_path plugin.path "$plugins")

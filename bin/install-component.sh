@@ -10,7 +10,7 @@ name=${1-}
 source "$(dirname "$0")/functions.bash"
 base_dir=$(installation)
 pom=$base_dir/config/components/$name.xml
-user_dir=${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas
+user_dir=${XDG_DATA_HOME:-~/.local/share}/barnabas
 
 say() { printf '%s\n' "$*" >&2; }
 die() { say "$name is not installed: $*"; exit 1; }

@@ -271,7 +271,7 @@ fi
 # find_component NAME JAR: sets component_jars to our jar for the component, which is named without its version, and to the libraries.
 # Fails unless install-component.sh has installed them for this release.
 find_component() {
-  local jar folder own='' wanted='' found user_dir=${XDG_DATA_HOME:-${HOME-/tmp}/.local/share}/barnabas
+  local jar folder own='' wanted='' found user_dir=${XDG_DATA_HOME:-~/.local/share}/barnabas
   for jar in "${jars[@]}"; do
     case ${jar##*/} in barnabas-broker-*) own=$libs/$2-${jar##*/barnabas-broker-} ;; esac
   done
