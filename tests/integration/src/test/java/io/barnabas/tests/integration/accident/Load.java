@@ -97,8 +97,7 @@ final class Load implements AutoCloseable {
                         .configs(Map.of("cleanup.policy", "compact")),
                 3);
         // One at a time. On a busy machine, Apache Kafka needs longer for all than the client's request timeout, and
-        // the
-        // retry fails because the topics exist.
+        // the retry fails because the topics exist.
         for (Topic topic : TOPICS) {
             Map<String, String> configs = topic.isCompacted()
                     ? Map.of("cleanup.policy", "compact", "segment.ms", "10000", "min.cleanable.dirty.ratio", "0.01")

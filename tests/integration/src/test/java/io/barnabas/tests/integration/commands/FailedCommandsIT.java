@@ -97,7 +97,7 @@ class FailedCommandsIT {
             Set.of("kafka-broker-api-versions.sh", "kafka-cluster.sh", "kafka-groups.sh");
 
     /** Servers, helpers of other scripts, and commands that need no broker. kafka-sql.sh needs Flink, so SqlIT tests its failures. */
-    private static final Pattern OTHER_SCRIPTS = Pattern.compile("barnabas|functions\\.bash|windows|"
+    private static final Pattern OTHER_SCRIPTS = Pattern.compile("barnabas|.*\\.bash|windows|"
             + "(cds-archive|completion|install-component|quickstart|connect-.*|schema-registry-.*|zookeeper-.*"
             + "|kafka-(dev|dump-log|jmx|kraft-export|run-class|server-start|server-stop|sql))\\.sh");
 
