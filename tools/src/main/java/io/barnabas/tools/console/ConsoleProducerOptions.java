@@ -90,7 +90,8 @@ final class ConsoleProducerOptions {
     @Option(
             names = "--message-send-max-retries",
             paramLabel = "N",
-            description = "Further attempts after a failed one. Default: 3.")
+            description =
+                    "Further attempts after a failed one. Default: 3. Unless it is 0, the producer also waits for a new leader.")
     Integer retries;
 
     @Option(

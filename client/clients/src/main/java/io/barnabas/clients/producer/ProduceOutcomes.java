@@ -187,7 +187,12 @@ final class ProduceOutcomes {
     }
 
     private boolean mayRetry(ProducerBatch batch, Errors error) {
-        if (aborting || accumulator.isExpired(batch, clockMs.getAsLong()) || retriesLeft(batch) <= 0) {
+        // A broker that has just started takes connections for some seconds before it leads again. The console
+        // producer's three retries would end long before, and drop all records that have waited for that broker.
+        boolean awaitsLeader = error == Errors.NOT_LEADER_OR_FOLLOWER && config.retries() > 0;
+        if (aborting
+                || accumulator.isExpired(batch, clockMs.getAsLong())
+                || (retriesLeft(batch) == 0 && !awaitsLeader)) {
             return false;
         }
         boolean missing = error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER || error == Errors.UNKNOWN_PRODUCER_ID;
@@ -203,7 +208,7 @@ final class ProduceOutcomes {
     }
 
     private int retriesLeft(ProducerBatch batch) {
-        return config.retries() - batch.attempts();
+        return Math.max(0, config.retries() - batch.attempts());
     }
 
     private void sendAgain(ProducerBatch batch) {

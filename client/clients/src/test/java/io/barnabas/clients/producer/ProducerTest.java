@@ -249,6 +249,18 @@ class ProducerTest {
     }
 
     @Test
+    void shouldWaitForALeaderBeyondTheRetriesUnlessNoneAreAllowed() {
+        log.script = request -> log.requests <= 6 ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE;
+        try (Producer<String, String> once = connect("retries", "0", "enable.idempotence", "false")) {
+            assertThrows(ExecutionException.class, once.send(new ProducerRecord<>("orders", "dropped"))::get);
+        }
+        try (Producer<String, String> producer = connect("retries", "1", "retry.backoff.max.ms", "20")) {
+            producer.send(new ProducerRecord<>("orders", "kept")).join();
+        }
+        assertEquals(List.of("kept"), log.values());
+    }
+
+    @Test
     void shouldExpireWhatCannotBeDeliveredInTime() {
         log.script = request -> Errors.NOT_ENOUGH_REPLICAS;
         try (Producer<String, String> producer = connect("delivery.timeout.ms", "200", "request.timeout.ms", "100")) {
