@@ -204,7 +204,7 @@ final class Connection {
         state = State.CLOSED;
         key.cancel();
         try {
-            if (tls != null) {
+            if (tls != null && connected) {
                 tls.close();
             }
             channel.close();

@@ -13,9 +13,12 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.ClientSecurity;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.Selector;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,24 @@ class ConnectionsTest {
         assertEquals(first, connections.leastLoaded(ClusterMetadata.empty(), 100));
         assertEquals(150, connections.timeToNextDeadlineMs(100));
         assertEquals(second, connections.leastLoaded(ClusterMetadata.empty(), 250));
+    }
+
+    @Test
+    void shouldCloseATlsConnectionThatIsStillConnecting() throws Exception {
+        SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+        engine.setUseClientMode(true);
+        engine.beginHandshake();
+        Connection connection = Connection.start(
+                first,
+                (InetSocketAddress) silent.getLocalSocketAddress(),
+                new SocketBuffers(-1, -1),
+                engine,
+                selector,
+                0);
+
+        connection.close();
+
+        assertEquals(Connection.State.CLOSED, connection.state());
     }
 
     @Test

@@ -250,7 +250,7 @@ class ProducerTest {
 
     @Test
     void shouldWaitForALeaderBeyondTheRetriesUnlessNoneAreAllowed() {
-        log.script = request -> log.requests <= 6 ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE;
+        log.script = request -> request < 6 ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE;
         try (Producer<String, String> once = connect("retries", "0", "enable.idempotence", "false")) {
             assertThrows(ExecutionException.class, once.send(new ProducerRecord<>("orders", "dropped"))::get);
         }
