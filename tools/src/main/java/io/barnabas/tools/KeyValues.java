@@ -1,5 +1,8 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Spelling;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,5 +22,17 @@ public final class KeyValues {
             values.put(equals < 0 ? pair : pair.substring(0, equals), equals < 0 ? "" : pair.substring(equals + 1));
         }
         return values;
+    }
+
+    /** Returns a hint for each name that is unknown, but similar to a known one. Other names may be meant for a plugin. */
+    public static List<String> misspelt(Collection<String> names, List<String> known) {
+        List<String> hints = new ArrayList<>();
+        for (String name : names) {
+            String meant = known.contains(name) ? null : Spelling.nearest(name, known);
+            if (meant != null) {
+                hints.add("the property " + name + " has no effect. Did you mean " + meant + "?");
+            }
+        }
+        return hints;
     }
 }

@@ -97,7 +97,15 @@ public final class ScriptedTopic implements AutoCloseable {
         broker.serve(ApiKeys.FETCH, request -> fetched(new PartitionData().setErrorCode(error.code())));
     }
 
-    private ApiMessage metadata() {
+    /** Answers as to a client that may not even describe the topic. */
+    public void hide() {
+        broker.serve(ApiKeys.METADATA, request -> metadata()
+                .setTopics(List.of(new MetadataResponseTopic()
+                        .setName("t")
+                        .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()))));
+    }
+
+    private MetadataResponseData metadata() {
         return new MetadataResponseData()
                 .setBrokers(List.of(
                         new MetadataResponseBroker().setHost("localhost").setPort(broker.port())))

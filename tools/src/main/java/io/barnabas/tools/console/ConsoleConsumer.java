@@ -57,6 +57,7 @@ public final class ConsoleConsumer extends ConsoleReader {
         return consume(
                 new Task(
                         options.topic,
+                        options.partition,
                         options.maxMessages,
                         options.timeoutMs,
                         options.skipOnError,
@@ -92,6 +93,11 @@ public final class ConsoleConsumer extends ConsoleReader {
     @Override
     ConsumerRecords<byte[], byte[]> poll(Duration wait, int wanted) {
         return consumer.poll(wait);
+    }
+
+    @Override
+    boolean hasReachedCluster() {
+        return consumer.hasReachedCluster();
     }
 
     @Override

@@ -8,7 +8,9 @@ import io.barnabas.clients.producer.Producer;
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.serialization.Serializers;
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Hints;
+import io.barnabas.tools.KeyValues;
 import io.barnabas.tools.SendFailures;
 import io.barnabas.tools.ShownFailure;
 import io.barnabas.tools.Tool;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
@@ -40,6 +43,9 @@ import picocli.CommandLine.Mixin;
 public final class ConsoleProducer extends Tool {
     private static final String LOGGER = "org.apache.kafka.clients.producer.internals.ErrorLoggingCallback";
     private static final long CLOSE_ON_EXIT_MS = 2000;
+    private static final Set<Errors> DENIALS =
+            Set.of(Errors.TOPIC_AUTHORIZATION_FAILED, Errors.INVALID_TOPIC_EXCEPTION);
+    private static final long DENIAL_NS = 1_000_000_000L;
 
     @Mixin
     final ConsoleProducerOptions options = new ConsoleProducerOptions();
@@ -50,7 +56,11 @@ public final class ConsoleProducer extends Tool {
     private final AtomicLong sent = new AtomicLong();
     private volatile BootstrapException unreachable;
     private volatile boolean exiting;
+    private volatile Denial denial;
     private String lastHint;
+
+    /** A failure that all records share for a moment. The producer would ask the brokers again for each one, which takes a second. */
+    private record Denial(Exception failure, long untilNs) {}
 
     /** @param terminal whether the input is a terminal */
     ConsoleProducer(InputStream in, boolean terminal, PrintStream out, PrintStream err) {
@@ -75,6 +85,8 @@ public final class ConsoleProducer extends Tool {
     public Integer call() throws IOException, ExecutionException, InterruptedException {
         String servers = options.check(given(), err);
         Map<String, String> readerSettings = options.readerSettings();
+        KeyValues.misspelt(readerSettings.keySet(), LineMessageReader.PROPERTIES)
+                .forEach(this::hint);
         Map<String, String> producerSettings = options.producerSettings(servers);
         MessageReader lines = new LineMessageReader(options.topic, readerSettings, in, terminal ? out : null);
         MessageReader reader = options.usesAvro() ? new AvroMessageReader(lines, readerSettings, err::println) : lines;
@@ -93,7 +105,7 @@ public final class ConsoleProducer extends Tool {
             producer.unreachable().thenAccept(this::exitWhileReading);
         }
         try {
-            MisspeltTopic.report(options.topic, producerSettings, this::hint);
+            MisspeltTopic.report(options.topic, null, producerSettings, this::hint);
             sendAll(reader, producer);
         } catch (IllegalStateException e) {
             // After Ctrl-C, the hook closes the producer while there may be more input.
@@ -145,16 +157,24 @@ public final class ConsoleProducer extends Tool {
                     failures.add(e.getCause());
                     throw e;
                 }
+            } else if (denial != null && denial.untilNs() - System.nanoTime() > 0) {
+                onFailure(record, denial.failure());
             } else {
-                producer.send(record, (metadata, failure) -> onFailure(record, failure));
+                producer.send(record, (metadata, failure) -> onResult(record, failure));
             }
         }
     }
 
-    private void onFailure(ProducerRecord<byte[], byte[]> record, Exception failure) {
-        if (failure == null) {
-            return;
+    private void onResult(ProducerRecord<byte[], byte[]> record, Exception failure) {
+        if (failure instanceof ApiException api && DENIALS.contains(api.error())) {
+            denial = new Denial(failure, System.nanoTime() + DENIAL_NS);
         }
+        if (failure != null) {
+            onFailure(record, failure);
+        }
+    }
+
+    private void onFailure(ProducerRecord<byte[], byte[]> record, Exception failure) {
         boolean shown = failures.add(failure);
         if (failure instanceof BootstrapException noBroker) {
             unreachable = noBroker;
@@ -167,9 +187,9 @@ public final class ConsoleProducer extends Tool {
     }
 
     /**
-     * Prints a hint unless it repeats the last one, because many records can fail for one reason. Runs on the producer's thread.
+     * Prints a hint unless it repeats the last one, because many records can fail for one reason.
      */
-    private void hintOnce(String cure) {
+    private synchronized void hintOnce(String cure) {
         if (cure != null && !cure.equals(lastHint)) {
             lastHint = cure;
             hint(cure);

@@ -9,6 +9,7 @@ import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.consumer.ConsumerRecords;
 import io.barnabas.clients.consumer.WakeupException;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.tools.KeyValues;
 import io.barnabas.tools.RecordOutput;
 import io.barnabas.tools.ShownFailure;
 import io.barnabas.tools.Tool;
@@ -39,11 +40,18 @@ abstract class ConsoleReader extends Tool {
      * The options that both commands have.
      *
      * @param topic null if a pattern selects the topics
+     * @param partition null for all
      * @param maxMessages -1 for no limit
      * @param timeoutMs the longest time without a record, negative for no limit
      * @param skipOnError whether to go on after a record that cannot be formatted
      */
-    record Task(String topic, int maxMessages, long timeoutMs, boolean skipOnError, boolean systestEvents) {}
+    record Task(
+            String topic,
+            Integer partition,
+            int maxMessages,
+            long timeoutMs,
+            boolean skipOnError,
+            boolean systestEvents) {}
 
     private final String logger;
     private final ClientLogger log = new ClientLogger("");
@@ -84,6 +92,9 @@ abstract class ConsoleReader extends Tool {
     /** Called when all processed records have reached the output. */
     void onWritten() {}
 
+    /** Whether any broker has answered the consumer. */
+    abstract boolean hasReachedCluster();
+
     /** Ends a poll from another thread. */
     abstract void wakeup();
 
@@ -115,7 +126,10 @@ abstract class ConsoleReader extends Tool {
     }
 
     final MessageFormatter formatter(FormatOptions format, List<String> properties) throws IOException {
-        return MessageFormatters.named(format.formatter, format.settings(properties), this::notice);
+        Map<String, String> settings = format.settings(properties);
+        KeyValues.misspelt(settings.keySet(), DefaultMessageFormatter.PROPERTIES)
+                .forEach(this::hint);
+        return MessageFormatters.named(format.formatter, settings, this::notice);
     }
 
     /** Prints the formatter's notice that a wait begins or ends. It writes the earlier records first. */
@@ -153,7 +167,7 @@ abstract class ConsoleReader extends Tool {
         int exitCode = FAILURE;
         try {
             if (task.topic() != null) {
-                MisspeltTopic.report(task.topic(), settings, this::hint);
+                MisspeltTopic.report(task.topic(), task.partition(), settings, this::hint);
             }
             exitCode = process(task, formatter);
         } catch (IOException | RuntimeException e) {
@@ -238,6 +252,10 @@ abstract class ConsoleReader extends Tool {
                 try {
                     if (!receive(timeoutMs, (int) Math.min(limit - messages, Integer.MAX_VALUE))) {
                         log.error(logger, TERMINATING, ShownFailure.named(TIMEOUT));
+                        hint(
+                                hasReachedCluster()
+                                        ? null
+                                        : "no broker has answered in that time. kafka-doctor.sh tests the address and the security settings.");
                         return SUCCESS;
                     }
                 } catch (WakeupException e) {

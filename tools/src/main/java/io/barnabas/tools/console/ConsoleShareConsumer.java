@@ -80,6 +80,7 @@ public final class ConsoleShareConsumer extends ConsoleReader {
         return consume(
                 new Task(
                         options.topic,
+                        null,
                         options.maxMessages,
                         options.timeoutMs,
                         options.rejectOnError,
@@ -126,6 +127,11 @@ public final class ConsoleShareConsumer extends ConsoleReader {
     private void warn(AcknowledgementFailedException failure) {
         unconfirmed = true;
         err.println(failure.getMessage());
+    }
+
+    @Override
+    boolean hasReachedCluster() {
+        return consumer.hasReachedCluster();
     }
 
     @Override

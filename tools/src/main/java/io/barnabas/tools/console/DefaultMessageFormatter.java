@@ -11,10 +11,28 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 
 /** Prints a record on a line with the requested parts. By default this is the value. */
 public final class DefaultMessageFormatter implements MessageFormatter {
+    static final List<String> PROPERTIES = List.of(
+            "print.key",
+            "print.value",
+            "print.headers",
+            "print.offset",
+            "print.partition",
+            "print.timestamp",
+            "print.epoch",
+            "print.delivery",
+            "key.separator",
+            "line.separator",
+            "headers.separator",
+            "null.literal",
+            "key.deserializer",
+            "value.deserializer",
+            "headers.deserializer");
+
     private static final byte[] NO_HEADERS = bytes("NO_HEADERS");
     private static final String NOT_PRESENT = "NOT_PRESENT";
 

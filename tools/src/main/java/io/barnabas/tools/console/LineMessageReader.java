@@ -27,6 +27,16 @@ final class LineMessageReader implements MessageReader {
     /** What decoding puts in the place of invalid bytes. */
     private static final int REPLACEMENT = 0xfffd;
 
+    static final List<String> PROPERTIES = List.of(
+            "parse.key",
+            "parse.headers",
+            "ignore.error",
+            "key.separator",
+            "headers.delimiter",
+            "headers.separator",
+            "headers.key.separator",
+            "null.marker");
+
     private final String topic;
     private final InputStream in;
     private final PrintStream prompt;
@@ -39,6 +49,7 @@ final class LineMessageReader implements MessageReader {
     private final String headersKeySeparator;
     private final String nullMarker;
     private final Pattern betweenHeaders;
+    private final Pattern betweenRawHeaders;
     /** Null before the first read, because the search for a byte order mark waits for input. */
     private BufferedReader lines;
 
@@ -60,7 +71,8 @@ final class LineMessageReader implements MessageReader {
         this.headersSeparator = raw(settings.getOrDefault("headers.separator", ","));
         this.headersKeySeparator = raw(settings.getOrDefault("headers.key.separator", ":"));
         this.nullMarker = settings.containsKey("null.marker") ? raw(settings.get("null.marker")) : null;
-        this.betweenHeaders = separatorPattern(headersSeparator);
+        this.betweenHeaders = separatorPattern(shown(headersSeparator));
+        this.betweenRawHeaders = separatorPattern(headersSeparator);
         throwIfAmbiguous();
     }
 
@@ -158,8 +170,11 @@ final class LineMessageReader implements MessageReader {
             return List.of();
         }
         List<Header> headers = new ArrayList<>();
-        for (String pair : betweenHeaders.split(text)) {
-            headers.add(header(pair));
+        // An expression such as [;,] must match letters, and not one of their bytes, unless the text is not UTF-8.
+        String decoded = shown(text);
+        boolean isUtf8 = raw(decoded).equals(text);
+        for (String pair : isUtf8 ? betweenHeaders.split(decoded) : betweenRawHeaders.split(text)) {
+            headers.add(header(isUtf8 ? raw(pair) : pair));
         }
         return headers;
     }

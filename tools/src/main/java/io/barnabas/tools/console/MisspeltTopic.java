@@ -29,18 +29,18 @@ final class MisspeltTopic {
     private MisspeltTopic() {}
 
     /**
-     * Passes on one line of advice if the topic looks misspelt. Never fails, and blocks for two seconds at most. Call it before the
+     * Passes on one line of advice if the topic looks misspelt, or lacks the partition. Never fails, and blocks for two seconds at most. Call it before the
      * client uses the topic.
      *
+     * @param partition null for all
      * @param settings the client's settings
      */
-    static void report(String topic, Map<String, String> settings, Consumer<String> advice) {
+    static void report(String topic, Integer partition, Map<String, String> settings, Consumer<String> advice) {
         Thread check = new Thread(
                 () -> {
-                    String meant = meant(topic, settings);
-                    if (meant != null) {
-                        advice.accept("there is no topic '" + topic + "', so it is created if automatic creation is on."
-                                + " Did you mean '" + meant + "'?");
+                    String hint = hint(topic, partition, settings);
+                    if (hint != null) {
+                        advice.accept(hint);
                     }
                 },
                 "misspelt-topic");
@@ -53,11 +53,11 @@ final class MisspeltTopic {
         }
     }
 
-    /** Returns the similar topic, or null if the topic exists, none is similar, or no server answers. */
-    private static String meant(String topic, Map<String, String> settings) {
+    /** Returns null if the topic and the partition exist, no topic is similar, or no server answers. */
+    private static String hint(String topic, Integer partition, Map<String, String> settings) {
         for (String server : BootstrapServers.split(settings.get(ClientConfigs.BOOTSTRAP_SERVERS))) {
             try {
-                return meant(topic, BootstrapServers.parse(server, -1), settings);
+                return hint(topic, partition, BootstrapServers.parse(server, -1), settings);
             } catch (IOException | RuntimeException e) {
                 // The command's own client reports what is wrong with this server.
             }
@@ -65,7 +65,8 @@ final class MisspeltTopic {
         return null;
     }
 
-    private static String meant(String topic, Node node, Map<String, String> settings) throws IOException {
+    private static String hint(String topic, Integer partition, Node node, Map<String, String> settings)
+            throws IOException {
         InetSocketAddress address = new InetSocketAddress(node.host(), node.port());
         try (DirectConnection connection =
                 DirectConnection.open(address, SOCKET_TIMEOUT_MS, settings.get(ClientConfigs.CLIENT_ID))) {
@@ -81,13 +82,22 @@ final class MisspeltTopic {
             }
             MetadataResponseTopic wanted = describe(connection, List.of(new MetadataRequestTopic().setName(topic)))
                     .get(0);
+            int count = wanted.partitions().size();
+            if (partition != null && count > 0 && partition >= count) {
+                return "there is no partition " + partition + " yet: the topic '" + topic + "' has the partitions 0 to "
+                        + (count - 1) + ".";
+            }
             if (wanted.errorCode() != Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {
                 return null;
             }
             List<String> all = describe(connection, null).stream()
                     .map(MetadataResponseTopic::name)
                     .toList();
-            return Spelling.nearest(topic, all);
+            String meant = Spelling.nearest(topic, all);
+            return meant == null
+                    ? null
+                    : "there is no topic '" + topic + "', so it is created if automatic creation is on. Did you mean '"
+                            + meant + "'?";
         }
     }
 

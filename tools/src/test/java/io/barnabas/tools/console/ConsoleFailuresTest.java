@@ -12,9 +12,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,6 +149,50 @@ class ConsoleFailuresTest {
                             options + " --producer-property max.request.size=500"));
 
             assertSaid(count);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldNotAskTheBrokersAgainForEachRecordOfAForbiddenTopic() throws IOException {
+        try (ScriptedTopic topic = new ScriptedTopic()) {
+            topic.hide();
+
+            assertEquals(1, produce(topic, "a\n".repeat(1000), "--timeout 0"));
+
+            assertSaid("1000 records were not stored, of 1000 sent.");
+        }
+    }
+
+    @Test
+    void shouldPointOutAMisspeltPropertyAndAMissingPartition() throws IOException {
+        try (ScriptedTopic topic = new ScriptedTopic()) {
+            produce(topic, "", "--property parse.keys=true --property key.separator=:");
+            new ConsoleConsumer(printed, err, err)
+                    .run(("--bootstrap-server " + topic.address()
+                                    + " --topic t --partition 1 --timeout-ms 1 --property print.kye=true")
+                            .split(" "));
+
+            assertSaid("parse.keys has no effect. Did you mean parse.key?");
+            assertSaid("print.kye has no effect. Did you mean print.key?");
+            assertSaid("there is no partition 1 yet");
+            assertFalse(errors.toString(UTF_8).contains("key.separator"));
+        }
+    }
+
+    @Test
+    void shouldSayIfNoBrokerHasAnsweredBeforeTheTimeout() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            new ConsoleConsumer(printed, err, err)
+                    .run(
+                            "--bootstrap-server",
+                            "localhost:" + silent.getLocalPort(),
+                            "--include",
+                            "t",
+                            "--timeout-ms",
+                            "1");
+
+            assertSaid("no broker has answered in that time");
         }
     }
 }

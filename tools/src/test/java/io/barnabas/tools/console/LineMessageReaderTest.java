@@ -89,6 +89,20 @@ class LineMessageReaderTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"\\u00a7, \u00a7", "\\h, ' '", "[;\u00a7], \u00a7"})
+    void shouldMatchTheSeparatorOfHeadersWithLettersAndNotWithBytes(String separator, String between)
+            throws IOException {
+        assertEquals(
+                "[a=voil\u00e0,b=\u00a35] null -> v",
+                first(
+                        "a:voil\u00e0" + between + "b:\u00a35\tv",
+                        "parse.headers",
+                        "true",
+                        "headers.separator",
+                        separator));
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = ' ',
             value = {"\\| |", "| |", "|| ||", ". .", "* *", "$ $", "^ ^", "~|~ ~|~", "[;,] ;", ";+ ;;"})

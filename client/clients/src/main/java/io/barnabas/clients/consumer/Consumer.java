@@ -416,6 +416,11 @@ public final class Consumer<K, V> implements AutoCloseable {
         }
     }
 
+    /** Whether any broker has sent its metadata. Until then, an empty poll says nothing about the topics. */
+    public boolean hasReachedCluster() {
+        return !parts.metadata.cluster().nodes().isEmpty();
+    }
+
     /** Whether the automatic commit in {@link #close} has failed or timed out. Closing only logs that, as Kafka's consumer does. */
     public boolean hasLastCommitFailed() {
         return coordinator != null && coordinator.hasLastCommitFailed();

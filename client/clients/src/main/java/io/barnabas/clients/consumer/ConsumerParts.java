@@ -14,6 +14,7 @@ final class ConsumerParts<K, V> {
 
     final ConsumerLock access = new ConsumerLock();
     final Positions positions = new Positions();
+    final Metadata metadata;
     final Subscriptions subscriptions;
     final Waiter waiter;
     final PositionUpdates updates;
@@ -28,7 +29,7 @@ final class ConsumerParts<K, V> {
 
     ConsumerParts(ConsumerConfig config, RecordReader<K, V> reader) {
         ClientLogger log = log("Consumer", config);
-        Metadata metadata = metadata(config, log);
+        metadata = metadata(config, log);
         client = client(config, metadata, log);
         subscriptions = new Subscriptions(metadata, positions, config.flag(ConsumerConfig.EXCLUDE_INTERNAL_TOPICS));
         waiter = new Waiter(client, metadata, config.retryBackoff().initialMs());

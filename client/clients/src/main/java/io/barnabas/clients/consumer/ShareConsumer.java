@@ -186,4 +186,9 @@ public final class ShareConsumer<K, V> implements AutoCloseable {
             access.exit();
         }
     }
+
+    /** Whether any broker has sent its metadata. Until then, an empty poll says nothing about the topics. */
+    public boolean hasReachedCluster() {
+        return !metadata.cluster().nodes().isEmpty();
+    }
 }
