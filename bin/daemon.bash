@@ -50,6 +50,7 @@ await_start() {
       return $((status ? status : 1))
     elif [ $SECONDS -ge $deadline ]; then
       echo "$name is still starting, in the background. See $out_file"
+      new_output | grep -E '^\[.*\] (WARN|ERROR) ' | tail -n 1
       return 0
     fi
     sleep 0.05

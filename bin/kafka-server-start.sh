@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Starts a broker: kafka-server-start.sh [-daemon] server.properties [--override property=value]*
 [ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
-if [ $# -lt 1 ]; then
+if [ $# -lt 1 ] || [ "$*" = -daemon ]; then
   echo "USAGE: $0 [-daemon] server.properties [--override property=value]*"
   exit 1
 fi

@@ -30,11 +30,13 @@ setting() {
 }
 
 pids=$(java_pids ' kafka.Kafka ')
+running=$pids
 if [ -n "$key" ]; then
   pids=$(for pid in $pids; do [ "$(setting "$pid")" != "$wanted" ] || echo "$pid"; done)
 fi
 if [ -z "$pids" ]; then
   echo "No kafka server to stop"
+  [ -z "$running" ] || echo "Hint: brokers are running, but none has the id or role $wanted." >&2
   exit 1
 fi
 # shellcheck disable=SC2086

@@ -4,6 +4,8 @@ import io.barnabas.cli.Spelling;
 import io.barnabas.clients.errors.SslAuthenticationException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 
@@ -22,6 +24,9 @@ public final class Hints {
     public static String of(Throwable failure, List<String> commandLine) {
         if (failure instanceof CommandFailure own && own.hint() != null) {
             return own.hint();
+        }
+        if (failure instanceof NoSuchFileException missing) {
+            return "there is no file " + Path.of(missing.getFile()).toAbsolutePath() + ".";
         }
         String message = String.valueOf(failure.getMessage());
         if (message.contains("No resolvable bootstrap urls")) {

@@ -10,8 +10,10 @@ import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.net.ssl.SSLEngine;
 
 /** All connections of a client. For each node it also tracks failed attempts and the time of the next one. */
@@ -46,6 +48,9 @@ final class Connections {
     private final ClientLogger log;
     private final Map<Integer, Connection> byNode = new HashMap<>();
     private final Map<Integer, History> histories = new HashMap<>();
+    /** The addresses that were reported as unreachable, until a connection to them succeeds. */
+    private final Set<String> unreachable = new HashSet<>();
+
     private long firstAttemptMs = Long.MIN_VALUE;
     private boolean everConnected;
 
@@ -108,6 +113,11 @@ final class Connections {
      * that means.
      */
     void warnUnreachable(Node node, String address) {
+        // One broker is also a bootstrap server and a coordinator, with other ids.
+        boolean isNew = unreachable.add(node.host() + ":" + node.port());
+        if (!isNew && ClientLogger.isTerse()) {
+            return;
+        }
         log.warn(
                 LOGGER,
                 "Connection to node " + node.id() + " (" + address
@@ -147,6 +157,7 @@ final class Connections {
     }
 
     void onConnected(Connection connection) {
+        unreachable.remove(connection.node().host() + ":" + connection.node().port());
         everConnected = true;
         History history = history(connection.node().id());
         history.everConnected = true;

@@ -282,7 +282,10 @@ public final class NetworkClient implements AutoCloseable {
             lost(connection, Errors.NETWORK_EXCEPTION);
         } catch (SchemaException e) {
             connections.onGarbage(connection);
-            log.error(LOGGER, "Closing the connection to " + connection.node() + ": " + e.getMessage());
+            // A bootstrap server that is no broker ends in a BootstrapException, which explains that.
+            if (!ClientLogger.isTerse() || connection.node().id() >= 0) {
+                log.error(LOGGER, "Closing the connection to " + connection.node() + ": " + e.getMessage());
+            }
             lost(connection, Errors.NETWORK_EXCEPTION);
         }
     }

@@ -38,6 +38,9 @@ record BrokerCommandLine(Path propertiesFile, List<String> overrides, Optional<M
         if (args.length == 0 || arguments.contains("--help")) {
             return usage(USAGE);
         }
+        if (arguments.contains("-daemon") || arguments.contains("--daemon")) {
+            return usage("Write -daemon with one dash, and first: kafka-server-start.sh -daemon server.properties");
+        }
         List<String> overrides = new ArrayList<>();
         for (int n = 1; n < args.length; n++) {
             if (args[n].startsWith("--override=")) {

@@ -217,7 +217,7 @@ final class EraseReport extends Report {
                     case "done" ->
                         hasFoundAll
                                 ? "The erasure is complete: every replica has read its files again and found none of the keys."
-                                : "No replica has the keys exactly as you gave them.";
+                                : "The keys are erased exactly as you gave them, but some had no record.";
                     case "open" ->
                         "The request stays open, and the brokers go on. Check it with --status --id " + erasure.id();
                     default -> "The request was abandoned. Replicas without a receipt may still have the records.";

@@ -10,6 +10,7 @@ import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Hints;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -155,8 +156,19 @@ final class Cluster {
         return admin.describeTopics(topics);
     }
 
-    TopicDescription topic(CompletableFuture<TopicDescription> asked) throws InterruptedException {
-        return get(asked, TOPICS_CALL);
+    /** Waits for a description. The hint names a missing topic, because the broker's message does not. */
+    TopicDescription topic(String name, CompletableFuture<TopicDescription> asked) throws InterruptedException {
+        try {
+            return asked.get();
+        } catch (ExecutionException e) {
+            boolean isMissing = Errors.forException(e) == Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            throw GroupCommandException.ofCall(
+                    e.getCause(),
+                    TOPICS_CALL,
+                    isMissing
+                            ? "there is no topic '" + name + "'. " + Hints.of(Errors.UNKNOWN_TOPIC_OR_PARTITION)
+                            : null);
+        }
     }
 
     /**

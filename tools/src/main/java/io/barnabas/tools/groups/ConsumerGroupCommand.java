@@ -165,7 +165,11 @@ public final class ConsumerGroupCommand extends GroupTool {
         }
         if (options.target.export) {
             out.println(ResetPlanFile.write(plans, options.scope.groups.size() == 1));
-        } else if (resetter.hasOnlyNewProtocol() || TerminalOutput.isTerminal(out)) {
+        } else if (TerminalOutput.isTerminal(out)) {
+            if (!plans.values().stream().allMatch(Map::isEmpty)) {
+                out.println(GroupTables.ofPlans(plans));
+            }
+        } else if (resetter.hasOnlyNewProtocol()) {
             out.println(GroupTables.ofPlans(plans));
         } else {
             print(plans);

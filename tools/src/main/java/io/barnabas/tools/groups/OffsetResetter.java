@@ -1,5 +1,6 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.Spelling;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.clients.admin.ConsumerGroupState;
 import io.barnabas.clients.admin.GroupType;
@@ -56,6 +57,9 @@ final class OffsetResetter {
             types.add(description.type());
             if (description.state() == ConsumerGroupState.EMPTY || description.state() == ConsumerGroupState.DEAD) {
                 Map<TopicPartition, Long> plan = planner.plan(group, description.state() != ConsumerGroupState.DEAD);
+                if (description.state() == ConsumerGroupState.DEAD) {
+                    suggestSimilar(group);
+                }
                 if (execute) {
                     cluster.commit(group, plan);
                 }
@@ -72,5 +76,17 @@ final class OffsetResetter {
             }
         }
         return plans;
+    }
+
+    /** A reset may create its group, so a typing mistake is no error. */
+    private void suggestSimilar(String group) throws InterruptedException {
+        try {
+            String meant = Spelling.nearest(group, new GroupLister(cluster.admin()).all());
+            if (meant != null) {
+                hints.add("the group '" + group + "' is new. Did you mean '" + meant + "'?");
+            }
+        } catch (GroupCommandException expected) {
+            // The reset does not need the other groups.
+        }
     }
 }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Computes the new offsets of {@code --reset-offsets}, for consumer groups and share groups. */
@@ -89,9 +88,8 @@ final class ResetPlanner {
             }
         }
         cluster.throwIfMissing(partitions);
-        for (CompletableFuture<TopicDescription> asked :
-                cluster.requestTopics(whole).values()) {
-            TopicDescription topic = cluster.topic(asked);
+        for (var asked : cluster.requestTopics(whole).entrySet()) {
+            TopicDescription topic = cluster.topic(asked.getKey(), asked.getValue());
             for (TopicPartitionInfo partition : topic.partitions()) {
                 partitions.add(new TopicPartition(topic.name(), partition.partition()));
             }
@@ -216,6 +214,7 @@ final class ResetPlanner {
             }
         }
         if (!later.isEmpty()) {
+            hints.accept("\"empty\" means that the partition has no record from that time or later.");
             offsets.putAll(cluster.offsets(later, OffsetSpec.LATEST));
         }
         return offsets;

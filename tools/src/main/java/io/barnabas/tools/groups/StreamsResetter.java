@@ -191,7 +191,8 @@ public final class StreamsResetter extends AdminTool {
     private static List<TopicPartition> partitions(Cluster cluster, List<String> topics) throws InterruptedException {
         List<TopicPartition> partitions = new ArrayList<>();
         for (var topic : cluster.requestTopics(topics).entrySet()) {
-            for (TopicPartitionInfo partition : cluster.topic(topic.getValue()).partitions()) {
+            for (TopicPartitionInfo partition :
+                    cluster.topic(topic.getKey(), topic.getValue()).partitions()) {
                 partitions.add(new TopicPartition(topic.getKey(), partition.partition()));
             }
         }

@@ -304,6 +304,11 @@ class GroupToolIT {
                 groups("--reset-offsets", "--group", "paymnets", "--all-topics", "--to-earliest", "--execute");
         assertEquals(1, nobody.awaitExit(LIMIT));
         assertTrue(nobody.said("there is no group 'paymnets'"), nobody::transcript);
+        assertTrue(nobody.said("Did you mean 'payments'?"), nobody::transcript);
+
+        RunningProcess noTopic =
+                groups("--reset-offsets", "--group", "payments", "--topic", "nosuch", "--to-earliest", "--dry-run");
+        assertTrue(noTopic.said("there is no topic 'nosuch'"), noTopic::transcript);
 
         RunningProcess topic = groups("--delete-offsets", "--group", "payments", "--topic", "nosuch");
         assertEquals(1, topic.awaitExit(LIMIT));
