@@ -91,10 +91,12 @@ metrics() (
 )
 
 tool_runs=0
+# The exit code 2 only reports problems, for example that this broker has no master key.
 run() {
   tool_runs=$((tool_runs + 1))
   KAFKA_OPTS="$record=tool-$tool_runs.classlist" \
-    timeout $wait_seconds "$bin/$1" "${@:2}" > "$work/tool-$tool_runs.out" 2>&1 || fail "$1 ${*:2} failed"
+    timeout $wait_seconds "$bin/$1" "${@:2}" > "$work/tool-$tool_runs.out" 2>&1 ||
+    [ $? = 2 ] || fail "$1 ${*:2} failed"
 }
 run_tool() { run "$1" --bootstrap-server "127.0.0.1:$broker_port" "${@:2}"; }
 
