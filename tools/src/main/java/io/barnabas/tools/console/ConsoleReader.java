@@ -32,6 +32,9 @@ abstract class ConsoleReader extends Tool {
     private static final String TIMEOUT = "org.apache.kafka.common.errors.TimeoutException";
     private static final String TERMINATING = "Error processing message, terminating consumer process: ";
     private static final long EXIT_WAIT_MS = 5000;
+    /** In less time than this, a healthy broker may not have answered yet. */
+    private static final long CONNECT_MS = 1000;
+
     private static final int OUTPUT_BUFFER_BYTES = 1 << 16;
     /** Caps an unlimited wait, so that its deadline does not overflow. */
     private static final long LONGEST_WAIT_MS = Integer.MAX_VALUE;
@@ -252,10 +255,10 @@ abstract class ConsoleReader extends Tool {
                 try {
                     if (!receive(timeoutMs, (int) Math.min(limit - messages, Integer.MAX_VALUE))) {
                         log.error(logger, TERMINATING, ShownFailure.named(TIMEOUT));
-                        hint(
-                                hasReachedCluster()
-                                        ? null
-                                        : "no broker has answered in that time. kafka-doctor.sh tests the address and the security settings.");
+                        if (timeoutMs >= CONNECT_MS && !hasReachedCluster()) {
+                            hint(
+                                    "no broker has answered in that time. kafka-doctor.sh tests the address and the security settings.");
+                        }
                         return SUCCESS;
                     }
                 } catch (WakeupException e) {

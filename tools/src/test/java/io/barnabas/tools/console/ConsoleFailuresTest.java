@@ -190,7 +190,7 @@ class ConsoleFailuresTest {
                             "--include",
                             "t",
                             "--timeout-ms",
-                            "1");
+                            "1000");
 
             assertSaid("no broker has answered in that time");
         }
