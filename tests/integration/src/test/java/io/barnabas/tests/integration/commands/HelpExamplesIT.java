@@ -162,6 +162,7 @@ class HelpExamplesIT {
             for (int i = 0; i < 3 * PARTITIONS; i++) {
                 producer.send(new ProducerRecord<>("orders", i % PARTITIONS, "customer-" + i, "order " + i));
             }
+            producer.send(new ProducerRecord<>("customers", "customer-42", "Clara"));
             producer.commitTransaction();
             admin.alterConsumerGroupOffsets(
                             "readers", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(1)))
