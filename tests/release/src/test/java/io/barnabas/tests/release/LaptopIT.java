@@ -84,7 +84,7 @@ class LaptopIT {
 
         // When the broker has refused to start without it
         String refusal = run("! bin/kafka-server-start.sh config/server.properties");
-        assertTrue(refusal.contains("\tmv /tmp/kafka-logs /tmp/home/"), refusal);
+        assertTrue(refusal.contains("\tmv /tmp/kafka-logs '/tmp/home/"), refusal);
         stop("zookeeper", 0);
         run("eval \"$(sed -n '/^    mkdir -p data$/,/```/{/```/!p;}' CHANGELOG.md)\"");
         run("bin/zookeeper-server-start.sh -daemon config/zookeeper.properties; " + START_BROKER);
