@@ -83,7 +83,7 @@ class WindowsIT {
             tool("kafka-topics.sh", "--create", "--topic", "short", "--config", "retention.bytes=200000");
             tool("kafka-topics.sh", "--create", "--topic", "compacted", "--config", "cleanup.policy=compact");
             write("short");
-            tool("kafka-verifiable-producer.sh", "--topic", "compacted", "--max-messages", "10");
+            tool("kafka-verifiable-producer.sh", "--topic", "compacted", "--max-messages=10", "--repeating-keys=2");
             Await.until("old segments are deleted", LIMIT, () -> segments("short") <= 4, broker::transcript);
 
             // And the broker is killed, and starts again
