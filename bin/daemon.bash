@@ -43,6 +43,8 @@ await_start() {
   local deadline=$((SECONDS + start_seconds)) status
   until is_up; do
     if ! kill -0 "$1" 2> /dev/null; then
+      # It may have come up, and been stopped, since the check above.
+      ! is_up || return 0
       wait "$1"
       status=$?
       echo "$name did not start (exit code $status). All of its output is in $out_file"
