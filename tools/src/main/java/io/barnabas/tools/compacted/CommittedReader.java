@@ -1,5 +1,6 @@
 package io.barnabas.tools.compacted;
 
+import io.barnabas.common.fetch.CommittedFilter;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.InvalidRecordException;
@@ -7,7 +8,6 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.BufferSupplier;
-import io.barnabas.tools.CommittedFilter;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
@@ -71,7 +71,7 @@ final class CommittedReader {
             PartitionData data = replica.fetch(fetchOffset, fetchBytes);
             if (data.records() instanceof MemoryRecords fetched && fetched.validBytes() > 0) {
                 batches = fetched.batches().iterator();
-                committed = new CommittedFilter(data);
+                committed = new CommittedFilter(data.abortedTransactions());
                 return;
             }
             if (data.lastStableOffset() < end) {

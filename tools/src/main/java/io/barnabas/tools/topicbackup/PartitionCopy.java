@@ -1,13 +1,13 @@
 package io.barnabas.tools.topicbackup;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.fetch.CommittedFilter;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.log.epoch.EpochEntry;
-import io.barnabas.tools.CommittedFilter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -253,7 +253,7 @@ final class PartitionCopy {
 
     /** Saves the committed batches of a response. Returns false if it has a batch beyond the end. */
     private boolean save(PartitionData response, ChunkWriter writer) throws IOException, InterruptedException {
-        CommittedFilter committed = new CommittedFilter(response);
+        CommittedFilter committed = new CommittedFilter(response.abortedTransactions());
         transfer.count(response.records() == null ? 0 : response.records().sizeInBytes());
         for (RecordBatch fetched : Leader.batches(response)) {
             fetched.ensureValid();

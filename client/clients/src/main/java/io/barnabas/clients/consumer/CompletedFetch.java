@@ -1,32 +1,25 @@
 package io.barnabas.clients.consumer;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.fetch.CommittedFilter;
 import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
 import io.barnabas.common.record.BatchReader;
-import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.CorruptRecordException;
-import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.TimestampType;
 import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.Set;
 
 /** The fetched records of one partition. The consumer takes them in portions. */
 final class CompletedFetch {
     private final TopicPartition partition;
     private final boolean checkCrcs;
-    private final boolean readCommitted;
     private final BufferSupplier buffers;
     private final Iterator<RecordBatch> batches;
-    private final PriorityQueue<AbortedTransaction> aborted;
-    private final Set<Long> abortedProducers = new HashSet<>();
+    private final CommittedFilter committed;
     private final long endOffset;
     private RecordBatch batch;
     private BatchReader records;
@@ -52,14 +45,10 @@ final class CompletedFetch {
         this.nextOffset = fetchOffset;
         this.lastEpoch = fetchEpoch;
         this.checkCrcs = config.flag(ConsumerConfig.CHECK_CRCS);
-        this.readCommitted = config.readCommitted();
         this.buffers = buffers;
         this.batches = data.batches().iterator();
         this.endOffset = endOf(data, fetchOffset);
-        List<AbortedTransaction> transactions = abortedTransactions == null ? List.of() : abortedTransactions;
-        this.aborted = new PriorityQueue<>(
-                Math.max(1, transactions.size()), Comparator.comparingLong(AbortedTransaction::firstOffset));
-        this.aborted.addAll(transactions);
+        this.committed = new CommittedFilter(config.readCommitted() ? abortedTransactions : null);
     }
 
     private static long endOf(MemoryRecords data, long fetchOffset) {
@@ -172,7 +161,7 @@ final class CompletedFetch {
         if (checkCrcs) {
             ensureValid(partition, batch);
         }
-        if (isWanted()) {
+        if (committed.accepts(batch)) {
             records = new BatchReader(inNewestFormat(batch, buffers), buffers);
             timestampType = batch.timestampType();
             batchEpoch = batch.partitionLeaderEpoch();
@@ -189,24 +178,5 @@ final class CompletedFetch {
             throw new CorruptRecordException("Record batch for partition " + partition + " at offset "
                     + batch.baseOffset() + " is invalid, its checksum does not fit");
         }
-    }
-
-    private boolean isWanted() {
-        if (readCommitted && batch.hasProducerId()) {
-            while (!aborted.isEmpty() && aborted.peek().firstOffset() <= batch.lastOffset()) {
-                abortedProducers.add(aborted.poll().producerId());
-            }
-            if (isAbortMarker()) {
-                abortedProducers.remove(batch.producerId());
-            } else if (batch.isTransactional() && abortedProducers.contains(batch.producerId())) {
-                return false;
-            }
-        }
-        return !batch.isControlBatch();
-    }
-
-    private boolean isAbortMarker() {
-        EndTransactionMarker marker = batch.isControlBatch() ? batch.endTransactionMarker() : null;
-        return marker != null && marker.controlType() == ControlRecordType.ABORT;
     }
 }

@@ -2,11 +2,11 @@ package io.barnabas.console.groups;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.fetch.CommittedFilter;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchPartition;
 import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchResponseData;
-import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
@@ -21,11 +21,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /**
- * Measures the lag of groups as a time: the age of the first batch with messages that a group has not read. It reads only the
- * headers of batches, so nothing is decompressed. An object has the budget of one page, and is used once.
+ * Measures the lag of groups as a time: the age of the first batch with messages that a group has not read. It reads only
+ * transaction markers and the headers of batches, so nothing is decompressed. An object has the budget of one page, and
+ * is used once.
  */
 final class TimeLags {
     static final int MAX_FETCHES = 500;
@@ -164,15 +164,10 @@ final class TimeLags {
     /** Skips what no consumer gets: markers, aborted transactions, and batches that compaction has emptied. */
     private static Part read(PartitionData data, long position) {
         MemoryRecords records = data.records() instanceof MemoryRecords received ? received : MemoryRecords.EMPTY;
-        List<AbortedTransaction> aborted =
-                new ArrayList<>(data.abortedTransactions() == null ? List.of() : data.abortedTransactions());
+        CommittedFilter committed = new CommittedFilter(data.abortedTransactions());
         long next = position;
         for (RecordBatch batch : records.batches()) {
-            Predicate<AbortedTransaction> hasBatch = transaction ->
-                    transaction.producerId() == batch.producerId() && transaction.firstOffset() <= batch.lastOffset();
-            if (batch.isControlBatch()) {
-                aborted.removeIf(hasBatch);
-            } else if (batch.count() != 0 && aborted.stream().noneMatch(hasBatch)) {
+            if (committed.accepts(batch) && batch.count() != 0) {
                 return new Part(batch.maxTimestamp(), next, records.sizeInBytes());
             }
             next = batch.nextOffset();

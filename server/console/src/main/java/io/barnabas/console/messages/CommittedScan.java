@@ -1,16 +1,15 @@
 package io.barnabas.console.messages;
 
-import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
+import io.barnabas.common.fetch.CommittedFilter;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.console.messages.MessageSearch.Fetched;
 import io.barnabas.console.page.Format;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -85,17 +84,19 @@ public final class CommittedScan {
     private Fetched fetch(int partition, long offset, boolean readCommitted) throws FetchException {
         Fetched fetched = search.fetch(topic, partition, offset, FETCH_BYTES, readCommitted);
         if (fetched == null || fetched.error() != Errors.NONE) {
-            throw new FetchException(
-                    "Partition " + partition + " of " + topic + " cannot be read at offset " + offset + ". "
-                            + (fetched == null
-                                    ? "Its leader does not answer."
-                                    : fetched.error().message()));
+            throw unreadable(
+                    partition,
+                    offset,
+                    fetched == null
+                            ? "Its leader does not answer."
+                            : fetched.error().message());
         }
         budget.onFetched(fetched.records().sizeInBytes());
         return fetched;
     }
 
-    private long search(int partition, Fetched fetched, long from, long to, Tally counts, Predicate<Message> found) {
+    private long search(int partition, Fetched fetched, long from, long to, Tally counts, Predicate<Message> found)
+            throws FetchException {
         if (fetched.records().firstBatch() == null) {
             if (search.mayBeRemote(topic, partition, from)) {
                 return from;
@@ -103,25 +104,26 @@ public final class CommittedScan {
             gaps.add("offsets " + from + " to " + (to - 1) + " of partition " + partition);
             return to;
         }
-        Queue<AbortedTransaction> ahead =
-                new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        ahead.addAll(fetched.aborted());
-        Set<Long> abortedProducers = new HashSet<>();
+        CommittedFilter committed = new CommittedFilter(fetched.aborted());
         long position = from;
-        for (RecordBatch batch : fetched.records().batches()) {
-            while (!ahead.isEmpty() && ahead.peek().firstOffset() <= batch.lastOffset()) {
-                abortedProducers.add(ahead.remove().producerId());
+        try {
+            for (RecordBatch batch : fetched.records().batches()) {
+                Predicate<Message> taker = committed.accepts(batch) ? found : message -> countAborted();
+                if (!batch.isControlBatch() && !batches.search(partition, batch, position, to, counts, taker)) {
+                    return Math.min(to, Math.max(position, batches.nextOffset()));
+                }
+                position = Math.max(position, batch.nextOffset());
             }
-            boolean isAborted = batch.isTransactional() && abortedProducers.contains(batch.producerId());
-            if (batch.isControlBatch()) {
-                abortedProducers.remove(batch.producerId());
-            } else if (!batches.search(
-                    partition, batch, position, to, counts, isAborted ? message -> countAborted() : found)) {
-                return Math.min(to, Math.max(position, batches.nextOffset()));
-            }
-            position = Math.max(position, batch.nextOffset());
+        } catch (CorruptRecordException | InvalidRecordException e) {
+            // Behind a damaged marker, it is unknown which messages are committed.
+            throw unreadable(partition, position, e.getMessage());
         }
         return Math.min(to, position);
+    }
+
+    private FetchException unreadable(int partition, long offset, String reason) {
+        return new FetchException(
+                "Partition " + partition + " of " + topic + " cannot be read at offset " + offset + ". " + reason);
     }
 
     private boolean countAborted() {

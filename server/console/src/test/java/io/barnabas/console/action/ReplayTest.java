@@ -32,6 +32,7 @@ import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.security.AuthorizableRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -219,6 +220,19 @@ class ReplayTest {
         // Then
         assertShows(preview, "Send 2 messages", "1 message of aborted", "2 messages in or after an open");
         assertEquals(List.of("0:first", "0:second", "0:behind"), produced);
+    }
+
+    @Test
+    void shouldNotGuessWhatIsCommittedBehindADamagedMarker() {
+        inTransaction(0, 7, "aborted");
+        RecordBatchBuilder marker = batch(1, null)
+                .producerState(7, (short) 0, 0)
+                .transactional(true)
+                .control(true)
+                .appendControlRecord(1, ControlRecordType.ABORT, ByteBuffer.allocate(0));
+        logs.append("dead", 0, marker.build());
+
+        assertShows(preview(""), "not possible", "Partition 0 of dead cannot be read at offset 1");
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class LayersTest {
     /** These packages must give the same answer for the same inputs, so that a cluster can run under a seed. */
     private static final String[] DETERMINISTIC = {
+        "io.barnabas.common.fetch..",
         "io.barnabas.common.message..",
         "io.barnabas.common.protocol..",
         "io.barnabas.common.record..",

@@ -1,6 +1,7 @@
 package io.barnabas.simulation.client;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.fetch.CommittedFilter;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchPartition;
 import io.barnabas.common.message.FetchRequestData.FetchTopic;
@@ -130,8 +131,12 @@ final class SimReader {
         MemoryRecords records = data.records() == null ? MemoryRecords.EMPTY : (MemoryRecords) data.records();
         witnesses.plain().onFetched(partition, position, data.highWatermark(), records);
         long from = position;
-        List<RecordBatch> delivered = committedOnly ? new CommittedOnly(data).delivered(records) : data(records);
+        CommittedFilter committed = new CommittedFilter(committedOnly ? data.abortedTransactions() : null);
+        List<RecordBatch> delivered = new ArrayList<>();
         for (RecordBatch batch : records.batches()) {
+            if (committed.accepts(batch)) {
+                delivered.add(batch);
+            }
             position = Math.max(position, batch.nextOffset());
         }
         if (committedOnly) {
@@ -144,16 +149,6 @@ final class SimReader {
             return;
         }
         client.later(records.sizeInBytes() > 0 ? 5 : 50, this::fetch);
-    }
-
-    private static List<RecordBatch> data(MemoryRecords records) {
-        List<RecordBatch> data = new ArrayList<>();
-        for (RecordBatch batch : records.batches()) {
-            if (!batch.isControlBatch()) {
-                data.add(batch);
-            }
-        }
-        return data;
     }
 
     private void again() {
