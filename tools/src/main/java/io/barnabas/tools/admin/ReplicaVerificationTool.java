@@ -9,10 +9,12 @@ import io.barnabas.clients.admin.OffsetInfo;
 import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.admin.TopicPartitionInfo;
+import io.barnabas.clients.partition.ReplicaReader;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.RecordLimits;
+import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.Times;
 import io.barnabas.tools.TopicFilter;
@@ -20,7 +22,9 @@ import io.barnabas.tools.compacted.CompactedVerifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -187,24 +191,22 @@ public final class ReplicaVerificationTool extends AdminTool {
     }
 
     private ReplicaVerifier verifier(List<TopicDescription> topics, Map<TopicPartition, Long> offsets) {
-        Map<Integer, Node> brokers = new TreeMap<>();
-        Map<Integer, List<TopicPartition>> partitions = new HashMap<>();
+        Map<Node, List<TopicPartition>> partitions = new TreeMap<>(Comparator.comparingInt(Node::id));
         Map<String, Uuid> ids = new HashMap<>();
         for (TopicDescription topic : topics) {
             ids.put(topic.name(), topic.topicId());
             for (TopicPartitionInfo partition : topic.partitions()) {
                 for (Node replica : partition.replicas()) {
-                    brokers.put(replica.id(), replica);
                     partitions
-                            .computeIfAbsent(replica.id(), id -> new ArrayList<>())
+                            .computeIfAbsent(replica, broker -> new ArrayList<>())
                             .add(new TopicPartition(topic.name(), partition.partition()));
                 }
             }
         }
-        List<ReplicaReader> readers = brokers.values().stream()
-                .map(broker -> new ReplicaReader(broker, partitions.get(broker.id()), ids, fetchBytes, maxWaitMs))
-                .toList();
-        return new ReplicaVerifier(readers, offsets, reportIntervalMs, out, err);
+        Map<ReplicaReader, List<TopicPartition>> readers = new LinkedHashMap<>();
+        partitions.forEach(
+                (broker, own) -> readers.put(new ReplicaReader(broker, ClientSecurity.PLAINTEXT, ids, maxWaitMs), own));
+        return new ReplicaVerifier(readers, offsets, fetchBytes, reportIntervalMs, out, err);
     }
 
     static final class StartTime implements ITypeConverter<Long> {

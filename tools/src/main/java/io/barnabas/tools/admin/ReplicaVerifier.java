@@ -1,5 +1,6 @@
 package io.barnabas.tools.admin;
 
+import io.barnabas.clients.partition.ReplicaReader;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.protocol.Errors;
@@ -19,38 +20,45 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Reads all replicas again and again, and prints differences and the largest lag. */
 final class ReplicaVerifier {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss,SSS");
     private static final long RETRY_MS = 1_000;
 
-    private final List<ReplicaReader> readers;
+    private final Map<ReplicaReader, List<TopicPartition>> readers;
     private final Map<TopicPartition, Long> offsets;
     private final Map<TopicPartition, Integer> replicaCounts = new HashMap<>();
     private final List<TopicPartition> partitions;
     /** Failures since the last report. */
     private final Map<TopicPartition, String> unreadable = new TreeMap<>();
 
+    private final int fetchBytes;
     private final long reportIntervalMs;
     private final PrintStream out;
     private final PrintStream err;
 
-    /** @param offsets the next offset of each partition */
+    /**
+     * @param readers one for each broker, with the partitions of which that broker has a replica
+     * @param offsets the next offset of each partition
+     */
     ReplicaVerifier(
-            List<ReplicaReader> readers,
+            Map<ReplicaReader, List<TopicPartition>> readers,
             Map<TopicPartition, Long> offsets,
+            int fetchBytes,
             long reportIntervalMs,
             PrintStream out,
             PrintStream err) {
         this.readers = readers;
         this.offsets = offsets;
+        this.fetchBytes = fetchBytes;
         this.reportIntervalMs = reportIntervalMs;
         this.out = out;
         this.err = err;
         this.partitions = offsets.keySet().stream().sorted().toList();
-        for (ReplicaReader reader : readers) {
-            reader.partitions().forEach(partition -> replicaCounts.merge(partition, 1, Integer::sum));
+        for (List<TopicPartition> own : readers.values()) {
+            own.forEach(partition -> replicaCounts.merge(partition, 1, Integer::sum));
         }
     }
 
@@ -80,11 +88,14 @@ final class ReplicaVerifier {
     private Map<TopicPartition, Map<Integer, PartitionData>> readAll(ExecutorService threads)
             throws InterruptedException {
         Map<ReplicaReader, Future<Map<TopicPartition, PartitionData>>> answers = new LinkedHashMap<>();
-        readers.forEach(reader -> answers.put(reader, threads.submit(() -> reader.read(offsets))));
+        readers.forEach((reader, own) -> {
+            Map<TopicPartition, Long> from = own.stream().collect(Collectors.toMap(each -> each, offsets::get));
+            answers.put(reader, threads.submit(() -> reader.fetch(from, fetchBytes, false)));
+        });
         Map<TopicPartition, Map<Integer, PartitionData>> replicas = new HashMap<>();
         boolean failed = false;
         for (Map.Entry<ReplicaReader, Future<Map<TopicPartition, PartitionData>>> response : answers.entrySet()) {
-            int broker = response.getKey().broker().id();
+            int broker = response.getKey().brokerId();
             try {
                 response.getValue().get().forEach((partition, data) -> replicas.computeIfAbsent(
                                 partition, each -> new HashMap<>())

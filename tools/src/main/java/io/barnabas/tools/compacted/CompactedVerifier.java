@@ -5,6 +5,7 @@ import io.barnabas.clients.admin.Config;
 import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.admin.TopicPartitionInfo;
+import io.barnabas.clients.partition.ReplicaReader;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -15,6 +16,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 
 /** Compares the replicas of compacted topics once, one partition at a time, and prints what differs. */
@@ -65,10 +67,10 @@ public final class CompactedVerifier {
 
     private void compare(TopicPartition partition, Uuid topicId, TopicPartitionInfo info) throws IOException {
         List<String> failures = new ArrayList<>();
-        List<RemoteReplica> replicas = new ArrayList<>();
+        List<ReplicaReader> readers = new ArrayList<>();
         for (Node broker : info.replicas()) {
             if (info.isr().contains(broker) && !broker.host().isEmpty()) {
-                replicas.add(new RemoteReplica(broker, partition, topicId, security));
+                readers.add(new ReplicaReader(broker, security, Map.of(partition.topic(), topicId), 0));
             } else {
                 failures.add("broker " + broker.id() + " is offline or out of sync");
             }
@@ -76,14 +78,17 @@ public final class CompactedVerifier {
         long maxSuspects = Runtime.getRuntime().maxMemory()
                 / HEAP_BYTES_PER_SUSPECT
                 / info.replicas().size();
+        List<RemoteReplica> replicas = readers.stream()
+                .map(reader -> new RemoteReplica(reader, partition))
+                .toList();
         TableComparison comparison = new TableComparison(replicas, (int) Math.min(maxSuspects, 1 << 30), fetchBytes);
         try {
             comparison.run();
         } catch (IOException e) {
             failures.add(e.getMessage());
         } finally {
-            for (RemoteReplica replica : replicas) {
-                replica.close();
+            for (ReplicaReader reader : readers) {
+                reader.close();
             }
         }
         List<String> findings = comparison.findings();

@@ -3,6 +3,7 @@ package io.barnabas.tools.topicbackup;
 import io.barnabas.cli.BaseCommand;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.clients.partition.LeaderClient;
 import io.barnabas.common.Durations;
 import io.barnabas.common.Quantities;
 import io.barnabas.common.TopicPartition;
@@ -234,7 +235,7 @@ final class BackupRun extends Report {
         }
         Map<TopicPartition, PartitionCopy> copies = new ConcurrentHashMap<>();
         Map<TopicPartition, SavedPartition> results = new ConcurrentHashMap<>();
-        transfer.forEach("partitions", jobs, LeaderClient.factory(clientSettings, ids.keySet()), (job, client) -> {
+        transfer.forEach("partitions", jobs, LeaderClient.factory(clientSettings, "", ids.keySet()), (job, client) -> {
             String topic = job.name().topic();
             if (timeouts.get() >= MAX_TIMEOUTS) {
                 skipped.putIfAbsent(topic, "The cluster has stopped responding.");
@@ -242,7 +243,7 @@ final class BackupRun extends Report {
             if (skipped.containsKey(topic)) {
                 return;
             }
-            Leader leader = client.of(topic, ids.get(topic), job.name().partition());
+            Leader leader = new RetryingLeader(client, job.name(), ids.get(topic));
             PartitionCopy copy = new PartitionCopy(
                     job, leader, () -> new ChunkWriter(store, id, objects), transfer, System::currentTimeMillis);
             try {

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  */
 final class PartitionCopy {
     /** A disk or a tier that sends nothing for a minute counts as failed. */
-    private static final int MAX_EMPTY_FETCHES = 60_000 / LeaderClient.FETCH_WAIT_MS;
+    private static final int MAX_EMPTY_FETCHES = 60_000 / RetryingLeader.FETCH_WAIT_MS;
 
     /** Compaction can leave no batch before the end of a log. Only empty responses show that, so fewer of them are enough. */
     private static final int MAX_EMPTY_FETCHES_IF_COMPACTED = 3;

@@ -27,7 +27,7 @@ final class PartitionRestore {
     /** The size of a batch before compression. Saved batches can have one record each, and a request for each of those would be slow. */
     private static final int BATCH_BYTES = 900_000;
 
-    private static final int MAX_EMPTY_FETCHES = 60_000 / LeaderClient.FETCH_WAIT_MS;
+    private static final int MAX_EMPTY_FETCHES = 60_000 / RetryingLeader.FETCH_WAIT_MS;
 
     private final TopicPartition name;
     private final SavedPartition saved;

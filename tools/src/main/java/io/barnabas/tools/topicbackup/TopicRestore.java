@@ -4,6 +4,7 @@ import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ClusterDescription;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
+import io.barnabas.clients.partition.LeaderClient;
 import io.barnabas.common.Quantities;
 import io.barnabas.common.ShellWord;
 import io.barnabas.common.TopicPartition;
@@ -139,7 +140,7 @@ final class TopicRestore extends Report {
         }
         Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets = new ConcurrentSkipListMap<>();
         List<String> names = targets.stream().map(target -> target.name).toList();
-        transfer.forEach("partitions", jobs, LeaderClient.factory(clientSettings, names), (job, client) -> {
+        transfer.forEach("partitions", jobs, LeaderClient.factory(clientSettings, "", names), (job, client) -> {
             SavedTopic saved = job.target.saved;
             TopicPartition partition = new TopicPartition(job.target.name, job.index);
             new PartitionRestore(
@@ -147,7 +148,7 @@ final class TopicRestore extends Report {
                             saved.partitions().get(job.index),
                             saved.number(LogConfigKeys.MAX_MESSAGE_BYTES, Integer.MAX_VALUE),
                             store,
-                            client.of(partition.topic(), job.topicId, job.index),
+                            new RetryingLeader(client, partition, job.topicId),
                             transfer)
                     .run()
                     .forEach((group, offset) -> offsets.computeIfAbsent(group, first -> new ConcurrentHashMap<>())

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import io.barnabas.clients.partition.LeaderClient;
 import io.barnabas.common.Quantities;
 import io.barnabas.tools.TerminalLine;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.clients.partition.ReplicaReader;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -22,6 +23,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RemoteReplicaTest {
+    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+    private static final Uuid TOPIC_ID = new Uuid(1, 1);
+
     @Test
     void shouldRepeatAFetchAfterThrottlingAndAClosedConnection() throws IOException {
         // Given
@@ -31,11 +35,11 @@ class RemoteReplicaTest {
                         response(new PartitionData().setHighWatermark(7)))
                 .iterator();
         try (ScriptedBroker broker = new ScriptedBroker(Map.of());
-                RemoteReplica replica = replica(broker)) {
+                ReplicaReader reader = reader(broker)) {
             broker.serve(ApiKeys.FETCH, request -> responses.next());
 
             // When, Then
-            assertEquals(7, replica.fetch(0, 1).highWatermark());
+            assertEquals(7, new RemoteReplica(reader, PARTITION).fetch(0, 1).highWatermark());
         }
     }
 
@@ -59,7 +63,9 @@ class RemoteReplicaTest {
     private static void assertReadFails(Map<ApiKeys, ApiMessage> responses, String reason) throws IOException {
         // Given
         try (ScriptedBroker broker = new ScriptedBroker(responses);
-                RemoteReplica replica = replica(broker)) {
+                ReplicaReader reader = reader(broker)) {
+            Replica replica = new RemoteReplica(reader, PARTITION);
+
             // When
             IOException failure = assertThrows(IOException.class, () -> new CommittedReader(replica, 5, 1).from(0));
 
@@ -68,15 +74,14 @@ class RemoteReplicaTest {
         }
     }
 
-    private static RemoteReplica replica(ScriptedBroker broker) {
-        return new RemoteReplica(
-                new Node(1, "localhost", broker.port()),
-                new TopicPartition("t", 0),
-                new Uuid(1, 1),
-                ClientSecurity.PLAINTEXT);
+    private static ReplicaReader reader(ScriptedBroker broker) {
+        return new ReplicaReader(
+                new Node(1, "localhost", broker.port()), ClientSecurity.PLAINTEXT, Map.of("t", TOPIC_ID), 0);
     }
 
     private static FetchResponseData response(PartitionData data) {
-        return new FetchResponseData().setResponses(List.of(new FetchableTopicResponse().setPartitions(List.of(data))));
+        return new FetchResponseData()
+                .setResponses(List.of(
+                        new FetchableTopicResponse().setTopicId(TOPIC_ID).setPartitions(List.of(data))));
     }
 }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.clients.partition.LeaderClient;
 import io.barnabas.common.InternalTopics;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
@@ -132,9 +134,10 @@ class SourceTest {
                 .setErrorCode((fetches.incrementAndGet() > 200 ? Errors.UNKNOWN_SERVER_ERROR : Errors.NONE).code()));
 
         try (LeaderClient client =
-                LeaderClient.factory(settings, List.of("orders")).get()) {
+                LeaderClient.factory(settings, "", List.of("orders")).get()) {
             ApiException failure = assertThrows(
-                    ApiException.class, () -> client.of("orders", TOPIC_ID, 0).fetch(0, -1, false));
+                    ApiException.class,
+                    () -> new RetryingLeader(client, new TopicPartition("orders", 0), TOPIC_ID).fetch(0, -1, false));
 
             assertEquals(Errors.THROTTLING_QUOTA_EXCEEDED, failure.error());
         }

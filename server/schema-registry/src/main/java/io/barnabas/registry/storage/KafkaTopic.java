@@ -1,5 +1,7 @@
 package io.barnabas.registry.storage;
 
+import io.barnabas.clients.errors.TimeoutException;
+import io.barnabas.clients.partition.LeaderClient;
 import io.barnabas.common.TopicPartition;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +17,17 @@ final class KafkaTopic implements Topic {
 
     KafkaTopic(Map<String, String> clientSettings, String name, Listener listener) {
         TopicPartition partition = new TopicPartition(name, 0);
-        writer = new TopicWriter(partition, new LeaderClient(clientSettings, partition, "registry-writer"), position);
+        writer = new TopicWriter(
+                partition,
+                LeaderClient.factory(clientSettings, "registry-writer", List.of(name))
+                        .get(),
+                position);
         reader = new TopicReader(
-                partition, new LeaderClient(clientSettings, partition, "registry-reader"), position, listener);
+                partition,
+                LeaderClient.factory(clientSettings, "registry-reader", List.of(name))
+                        .get(),
+                position,
+                listener);
         readerThread = new Thread(reader, "registry-reader");
         readerThread.setDaemon(true);
         readerThread.start();
@@ -25,7 +35,11 @@ final class KafkaTopic implements Topic {
 
     @Override
     public void catchUp(long timeoutMs) {
-        writer.catchUp(timeoutMs);
+        try {
+            writer.catchUp(timeoutMs);
+        } catch (InterruptedException e) {
+            throw shuttingDown();
+        }
     }
 
     @Override
@@ -35,7 +49,16 @@ final class KafkaTopic implements Topic {
 
     @Override
     public boolean append(ProducerSequence at, List<Change> changes, long timeoutMs) {
-        return writer.append(at, changes, timeoutMs);
+        try {
+            return writer.append(at, changes, timeoutMs);
+        } catch (InterruptedException e) {
+            throw shuttingDown();
+        }
+    }
+
+    private static TimeoutException shuttingDown() {
+        Thread.currentThread().interrupt();
+        return new TimeoutException("The registry shuts down");
     }
 
     @Override

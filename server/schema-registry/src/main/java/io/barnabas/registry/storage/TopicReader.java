@@ -1,17 +1,15 @@
 package io.barnabas.registry.storage;
 
-import io.barnabas.clients.VersionRange;
+import io.barnabas.clients.admin.OffsetSpec;
+import io.barnabas.clients.partition.LeaderClient;
+import io.barnabas.clients.partition.PartitionLeader;
+import io.barnabas.clients.partition.PartitionTarget;
 import io.barnabas.common.LogLimit;
 import io.barnabas.common.Sleep;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.FetchRequestData;
-import io.barnabas.common.message.FetchRequestData.FetchPartition;
-import io.barnabas.common.message.FetchRequestData.FetchTopic;
-import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
@@ -25,9 +23,7 @@ import org.slf4j.LoggerFactory;
 /** Reads the topic on a thread of its own, as long as the registry runs. */
 final class TopicReader implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TopicReader.class);
-    private static final int LAST_FETCH_BY_NAME = 12;
-    private static final int NO_SESSION = -1;
-    private static final int ANY_EPOCH = -1;
+    private static final int NO_EPOCH = -1;
     private static final int MAX_WAIT_MS = 10_000;
     private static final int RESPONSE_TIMEOUT_MS = 30_000;
     private static final int MAX_BYTES = 4 * 1024 * 1024;
@@ -35,7 +31,6 @@ final class TopicReader implements Runnable {
 
     private final TopicPartition partition;
     private final LeaderClient client;
-    private final PartitionOffsets offsets;
     private final ReadPosition position;
     private final Topic.Listener listener;
     private final LogLimit logLimit = new LogLimit(Time.SYSTEM);
@@ -45,7 +40,6 @@ final class TopicReader implements Runnable {
     TopicReader(TopicPartition partition, LeaderClient client, ReadPosition position, Topic.Listener listener) {
         this.partition = partition;
         this.client = client;
-        this.offsets = new PartitionOffsets(partition, client);
         this.position = position;
         this.listener = listener;
     }
@@ -66,6 +60,8 @@ final class TopicReader implements Runnable {
                     logFailure(e.error());
                 }
                 Sleep.unlessInterrupted(RETRY_BACKOFF_MS);
+            } catch (InterruptedException e) {
+                break;
             }
         }
         client.close();
@@ -78,39 +74,23 @@ final class TopicReader implements Runnable {
         }
     }
 
-    private void fetch() {
-        FetchPartition wanted = new FetchPartition()
-                .setPartition(partition.partition())
-                .setCurrentLeaderEpoch(ANY_EPOCH)
-                .setFetchOffset(position.offset())
-                .setPartitionMaxBytes(MAX_BYTES);
-        FetchRequestData request = new FetchRequestData()
-                .setMaxWaitMs(isAtEnd ? MAX_WAIT_MS : 0)
-                .setMinBytes(1)
-                .setMaxBytes(MAX_BYTES)
-                .setSessionEpoch(NO_SESSION)
-                .setTopics(List.of(new FetchTopic().setTopic(partition.topic()).setPartitions(List.of(wanted))));
-        FetchResponseData response = client.sendRequest(
-                ApiKeys.FETCH,
-                request,
-                FetchResponseData::new,
-                VersionRange.of(ApiKeys.FETCH).upTo(LAST_FETCH_BY_NAME),
-                RESPONSE_TIMEOUT_MS);
-        PartitionData data = response.responses().get(0).partitions().get(0);
-        Errors error = Errors.forCode(data.errorCode());
-        switch (error) {
-            case NONE -> onData(data);
-            case OFFSET_OUT_OF_RANGE -> beginAgain();
-            default -> {
-                client.forgetLeader();
-                throw error.exception();
-            }
+    private void fetch() throws InterruptedException {
+        PartitionData data = awaitLeader()
+                .fetch(position.offset(), NO_EPOCH, MAX_BYTES, isAtEnd ? MAX_WAIT_MS : 0, RESPONSE_TIMEOUT_MS);
+        if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+            beginAgain();
+        } else {
+            onData(data);
         }
     }
 
-    private void beginAgain() {
+    private PartitionLeader awaitLeader() throws InterruptedException {
+        return client.awaitLeader(PartitionTarget.byName(partition), client.nowMs() + RESPONSE_TIMEOUT_MS);
+    }
+
+    private void beginAgain() throws InterruptedException {
         long offset = position.offset();
-        long beginning = offsets.find(PartitionOffsets.EARLIEST, RESPONSE_TIMEOUT_MS);
+        long beginning = awaitLeader().offset(OffsetSpec.EARLIEST, RESPONSE_TIMEOUT_MS);
         if (offset > 0) {
             LOG.error(
                     "{} has no offset {} any more: it lost records or was created again. Reading it from its beginning.",

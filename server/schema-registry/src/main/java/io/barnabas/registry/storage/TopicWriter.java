@@ -1,17 +1,14 @@
 package io.barnabas.registry.storage;
 
-import io.barnabas.clients.VersionRange;
+import io.barnabas.clients.admin.OffsetSpec;
 import io.barnabas.clients.errors.TimeoutException;
+import io.barnabas.clients.partition.LeaderClient;
+import io.barnabas.clients.partition.PartitionLeader;
+import io.barnabas.clients.partition.PartitionTarget;
 import io.barnabas.common.Sleep;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.message.ProduceRequestData;
-import io.barnabas.common.message.ProduceRequestData.PartitionProduceData;
-import io.barnabas.common.message.ProduceRequestData.TopicProduceData;
-import io.barnabas.common.message.ProduceResponseData;
-import io.barnabas.common.message.ProduceResponseData.PartitionProduceResponse;
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.MemoryRecords;
@@ -27,7 +24,6 @@ import java.util.Set;
  * connection or a new leader does no harm.
  */
 final class TopicWriter implements AutoCloseable {
-    private static final short ALL_REPLICAS = -1;
     private static final long RETRY_BACKOFF_MS = 50;
     /** The errors with which the leader refuses the sequence number of a batch, without appending it. */
     private static final Set<Errors> REFUSALS = EnumSet.of(
@@ -36,24 +32,23 @@ final class TopicWriter implements AutoCloseable {
             Errors.INVALID_PRODUCER_EPOCH,
             Errors.UNKNOWN_PRODUCER_ID);
 
-    private final TopicPartition partition;
+    private final PartitionTarget target;
     private final LeaderClient client;
-    private final PartitionOffsets offsets;
     private final ReadPosition position;
 
     TopicWriter(TopicPartition partition, LeaderClient client, ReadPosition position) {
-        this.partition = partition;
+        this.target = PartitionTarget.byName(partition);
         this.client = client;
-        this.offsets = new PartitionOffsets(partition, client);
         this.position = position;
     }
 
     /** Waits until everything has been read that is in the topic now. */
-    void catchUp(long timeoutMs) {
+    void catchUp(long timeoutMs) throws InterruptedException {
         long deadlineMs = client.nowMs() + timeoutMs;
         while (true) {
             try {
-                position.await(offsets.find(PartitionOffsets.LATEST, leftMs(deadlineMs)), leftMs(deadlineMs));
+                long end = client.awaitLeader(target, deadlineMs).offset(OffsetSpec.LATEST, leftMs(deadlineMs));
+                position.await(end, leftMs(deadlineMs));
                 return;
             } catch (TimeoutException e) {
                 throw e;
@@ -82,16 +77,16 @@ final class TopicWriter implements AutoCloseable {
      * @throws TimeoutException if it is unknown whether the records were or will be written
      * @throws ApiException if they cannot be written
      */
-    boolean append(ProducerSequence at, List<Change> changes, long timeoutMs) {
+    boolean append(ProducerSequence at, List<Change> changes, long timeoutMs) throws InterruptedException {
         long deadlineMs = client.nowMs() + timeoutMs;
         MemoryRecords batch = batch(at, changes);
         position.begin(at, changes);
         while (true) {
-            Errors error = send(batch, leftMs(deadlineMs));
-            if (error == Errors.NONE || position.isAppendRead()) {
+            ApiException failure = send(batch, deadlineMs);
+            if (failure == null || position.isAppendRead()) {
                 return position.awaitAppend(leftMs(deadlineMs));
             }
-            if (isRefusal(error, at)) {
+            if (isRefusal(failure.error(), at)) {
                 catchUp(leftMs(deadlineMs));
                 if (position.isAppendRead()) {
                     return position.awaitAppend(0);
@@ -99,8 +94,7 @@ final class TopicWriter implements AutoCloseable {
                 position.bumpEpoch(at);
                 return false;
             }
-            client.forgetLeader();
-            backOffOrThrow(error.exception(), deadlineMs);
+            backOffOrThrow(failure, deadlineMs);
         }
     }
 
@@ -122,26 +116,15 @@ final class TopicWriter implements AutoCloseable {
         return builder.build();
     }
 
-    private Errors send(MemoryRecords batch, long timeoutMs) {
-        ProduceRequestData request = new ProduceRequestData()
-                .setAcks(ALL_REPLICAS)
-                .setTimeoutMs((int) timeoutMs)
-                .setTopicData(List.of(new TopicProduceData()
-                        .setName(partition.topic())
-                        .setPartitionData(List.of(new PartitionProduceData()
-                                .setIndex(partition.partition())
-                                .setRecords(batch)))));
+    /** Returns null if the leader has acknowledged the batch. */
+    private ApiException send(MemoryRecords batch, long deadlineMs) throws InterruptedException {
         try {
-            ProduceResponseData response = client.sendRequest(
-                    ApiKeys.PRODUCE, request, ProduceResponseData::new, VersionRange.of(ApiKeys.PRODUCE), timeoutMs);
-            PartitionProduceResponse result =
-                    response.responses().get(0).partitionResponses().get(0);
-            return Errors.forCode(result.errorCode());
+            PartitionLeader leader = client.awaitLeader(target, deadlineMs);
+            long timeoutMs = leftMs(deadlineMs);
+            leader.append(batch, (int) timeoutMs, timeoutMs);
+            return null;
         } catch (ApiException e) {
-            if (!e.error().retriable()) {
-                throw e;
-            }
-            return e.error();
+            return e;
         }
     }
 
