@@ -18,6 +18,7 @@ import io.barnabas.server.config.StoredGroupConfigs;
 import io.barnabas.server.replica.hosted.PartitionWatch;
 import io.barnabas.storage.log.FetchDataInfo;
 import io.barnabas.storage.log.FetchIsolation;
+import io.barnabas.storage.log.index.AbortedBatches;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
@@ -165,7 +166,11 @@ final class ShareLog {
         if (!(read.records() instanceof FileRecords file)) {
             return MemoryRecords.EMPTY;
         }
-        AbortedBatches aborted = new AbortedBatches(read.abortedTransactions());
+        // Other consumers skip aborted transactions themselves, but a ShareFetch response does not name them.
+        AbortedBatches aborted = new AbortedBatches();
+        if (read.abortedTransactions() != null) {
+            read.abortedTransactions().forEach(aborted::add);
+        }
         FileBatchCursor cursor = file.batches(0);
         int start = 0;
         int end = 0;
