@@ -7,6 +7,7 @@ import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
+import io.barnabas.coordination.znode.BarnabasZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.CleanStopZNode;
 import io.barnabas.coordination.znode.ProgressZNode;
@@ -25,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 public final class StartZNodes {
     /** The folders that must exist, parents first. */
     public static final List<String> FOLDERS = List.of(
-            "/barnabas",
+            BarnabasZNode.PATH,
             BrokerProfileZNode.PARENT,
             UncleanStartZNode.PARENT,
             CleanStopZNode.PARENT,

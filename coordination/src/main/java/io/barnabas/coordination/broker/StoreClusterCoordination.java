@@ -39,6 +39,7 @@ import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.StoreProducerIdAllocator;
 import io.barnabas.coordination.store.StoredElections;
+import io.barnabas.coordination.znode.BarnabasZNode;
 import io.barnabas.coordination.znode.BrokerSequenceIdZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
@@ -79,7 +80,6 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     private static final long REREGISTER_BACKOFF_MS = 1_000;
     private static final int MAX_NOTIFICATIONS = 60;
     private static final long NOTIFICATION_BACKOFF_S = 5;
-    private static final String CLOCK_PATH = "/barnabas/clock";
 
     private final MetadataStore store;
     private final CoordinationEnvironment environment;
@@ -380,9 +380,9 @@ public final class StoreClusterCoordination implements ClusterCoordination {
     public CompletableFuture<Long> storeTimeMs() {
         // ZooKeeper tells its time only in the stat of a znode. This one exists only inside the transaction.
         return store.multi(List.of(
-                        Write.createEphemeral(CLOCK_PATH, new byte[0]),
-                        Write.setData(CLOCK_PATH, null, 0),
-                        Write.delete(CLOCK_PATH, 1)))
+                        Write.createEphemeral(BarnabasZNode.CLOCK, new byte[0]),
+                        Write.setData(BarnabasZNode.CLOCK, null, 0),
+                        Write.delete(BarnabasZNode.CLOCK, 1)))
                 .thenApply(results -> results.get(1).stat().orElseThrow().createdMs());
     }
 

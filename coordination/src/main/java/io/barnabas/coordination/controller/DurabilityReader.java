@@ -11,6 +11,7 @@ import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.Unreadable;
+import io.barnabas.coordination.znode.BarnabasZNode;
 import io.barnabas.coordination.znode.BrokerProfileZNode;
 import io.barnabas.coordination.znode.CleanStopZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
@@ -38,11 +39,8 @@ import java.util.function.Function;
 
 /** Reads what the controller needs for eligible leader replicas: their znodes, the brokers' starts, and min.insync.replicas. */
 final class DurabilityReader {
-    private static final String ROOT = "/barnabas";
-    private static final String MIN_ISR = "min.insync.replicas";
 
-    /** The epoch of the last controller that was one of our brokers. */
-    private static final String OWN_EPOCH_PATH = ROOT + "/controller_epoch";
+    private static final String MIN_ISR = "min.insync.replicas";
 
     private static final int READS_PER_STEP = 5_000;
     private static final int DELETES_PER_MULTI = 300;
@@ -65,18 +63,19 @@ final class DurabilityReader {
     /** Records that this term is one of ours. Returns the epoch of the last such term, or 0. */
     CompletableFuture<Integer> swapOwnEpoch(int controllerEpoch) {
         byte[] data = ControllerEpochZNode.encode(controllerEpoch);
-        return StoreFutures.optional(store.get(OWN_EPOCH_PATH)).thenCompose(found -> {
+        return StoreFutures.optional(store.get(BarnabasZNode.CONTROLLER_EPOCH)).thenCompose(found -> {
             if (found.isEmpty()) {
-                return StoreFutures.createMissing(store, List.of(ROOT))
-                        .thenCompose(nothing -> fenced.multi(List.of(Write.create(OWN_EPOCH_PATH, data))))
+                return StoreFutures.createMissing(store, List.of(BarnabasZNode.PATH))
+                        .thenCompose(
+                                nothing -> fenced.multi(List.of(Write.create(BarnabasZNode.CONTROLLER_EPOCH, data))))
                         .thenApply(nothing -> 0);
             }
             Node last = found.get();
             // An invalid value must not make a mark look outdated.
             int lastEpoch = Unreadable.skip(() -> ControllerEpochZNode.decode(last.data()))
                     .orElse(controllerEpoch);
-            return fenced.multi(List.of(
-                            Write.setData(OWN_EPOCH_PATH, data, last.stat().version())))
+            return fenced.multi(List.of(Write.setData(
+                            BarnabasZNode.CONTROLLER_EPOCH, data, last.stat().version())))
                     .thenApply(nothing -> lastEpoch);
         });
     }
@@ -160,7 +159,7 @@ final class DurabilityReader {
     private CompletableFuture<Void> createFolders(List<String> buckets) {
         return buckets.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : StoreFutures.createMissing(store, List.of(ROOT, EligibleReplicasZNode.PARENT))
+                : StoreFutures.createMissing(store, List.of(BarnabasZNode.PATH, EligibleReplicasZNode.PARENT))
                         .thenCompose(nothing -> fenced.multi(buckets.stream()
                                 .map(bucket -> Write.create(bucket, null))
                                 .toList()));

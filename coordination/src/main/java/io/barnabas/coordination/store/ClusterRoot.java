@@ -1,6 +1,7 @@
 package io.barnabas.coordination.store;
 
 import io.barnabas.coordination.CoordinationException;
+import io.barnabas.coordination.znode.BarnabasZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,24 +27,24 @@ public final class ClusterRoot {
         // Every broker of ours creates /barnabas/unclean_starts, and no cluster has that name at its top.
         var inOurFolder = store.exists("/unclean_starts", null);
         var clusterInOurFolder = StoreFutures.orElse(
-                store.exists("/barnabas" + ClusterIdZNode.PATH, null).thenApply(Optional::isPresent),
+                store.exists(BarnabasZNode.PATH + ClusterIdZNode.PATH, null).thenApply(Optional::isPresent),
                 MetadataStoreException.Code.NO_AUTH,
                 true);
         return clusterId(store)
                 .thenCombine(clusterInOurFolder, (id, taken) -> {
                     if (taken) {
-                        throw new CoordinationException(
-                                "Another Kafka cluster has the chroot /barnabas below the path of"
-                                        + " zookeeper.connect. This broker keeps its own znodes there, and would break that cluster."
-                                        + " If the broker belongs to it, add /barnabas to zookeeper.connect. Otherwise move one of"
-                                        + " the two clusters to another chroot.");
+                        throw new CoordinationException("Another Kafka cluster has the chroot " + BarnabasZNode.PATH
+                                + " below the path of"
+                                + " zookeeper.connect. This broker keeps its own znodes there, and would break that cluster."
+                                + " If the broker belongs to it, add " + BarnabasZNode.PATH + " to zookeeper.connect."
+                                + " Otherwise move one of the two clusters to another chroot.");
                     }
                     return id;
                 })
                 .thenCombine(inOurFolder, (id, marker) -> {
                     if (id.isEmpty() && marker.isPresent()) {
                         throw new CoordinationException(
-                                "The chroot of zookeeper.connect is the folder /barnabas of another"
+                                "The chroot of zookeeper.connect is the folder " + BarnabasZNode.PATH + " of another"
                                         + " cluster, which a new cluster would break. Choose another chroot.");
                     }
                     return id;

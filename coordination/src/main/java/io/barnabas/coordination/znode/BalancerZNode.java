@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The nodes under {@code /barnabas/balancer}. Apache's brokers do not use them. */
 public final class BalancerZNode {
-    private static final String PARENT = "/barnabas/balancer";
+    public static final String PARENT = BarnabasZNode.PATH + "/balancer";
 
     /** The folders that must exist, parents first. */
-    public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
+    public static final List<String> FOLDERS = List.of(BarnabasZNode.PATH, PARENT);
     /** The ephemeral node that names the broker that runs the balancer. */
     public static final String LEADER = PARENT + "/leader";
     /** The node with the {@link BalancerState}. Every election raises its version, which fences earlier leaders. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * registration, and stays afterwards. So a registration that is newer than this node belongs to one of Apache's brokers.
  */
 public final class BrokerProfileZNode {
-    public static final String PARENT = "/barnabas/brokers";
+    public static final String PARENT = BarnabasZNode.PATH + "/brokers";
 
     private BrokerProfileZNode() {}
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /barnabas/clean_stops/BROKER}: the broker's last {@link CleanStop}. Each clean stop of the broker replaces or deletes it. */
 public final class CleanStopZNode {
-    public static final String PARENT = "/barnabas/clean_stops";
+    public static final String PARENT = BarnabasZNode.PATH + "/clean_stops";
 
     private static final int MAX_BYTES = 256 * 1024;
 

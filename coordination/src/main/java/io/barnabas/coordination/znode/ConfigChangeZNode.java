@@ -14,7 +14,7 @@ public final class ConfigChangeZNode {
     public static final String OUR_PARENT = ConfigZNode.OUR_PARENT + "/changes";
 
     /** The folders that must exist, parents first. */
-    public static final List<String> OUR_FOLDERS = List.of("/barnabas", ConfigZNode.OUR_PARENT, OUR_PARENT);
+    public static final List<String> OUR_FOLDERS = List.of(BarnabasZNode.PATH, ConfigZNode.OUR_PARENT, OUR_PARENT);
 
     public static final String NAME_PREFIX = "config_change_";
 

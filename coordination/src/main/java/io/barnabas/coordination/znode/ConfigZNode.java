@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigZNode {
     public static final String PARENT = "/config";
-    public static final String OUR_PARENT = "/barnabas/config";
+    public static final String OUR_PARENT = BarnabasZNode.PATH + "/config";
 
     private ConfigZNode() {}
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * with the partition's state, and is <em>valid only if both nodes have the same mzxid</em>: Apache's controllers write states without it.
  */
 public final class EligibleReplicasZNode {
-    public static final String PARENT = "/barnabas/eligible_replicas";
+    public static final String PARENT = BarnabasZNode.PATH + "/eligible_replicas";
 
     /**
      * The folders over which the nodes are spread. After a power cut every partition has a node, and one response could not list them all.

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The nodes under {@code /barnabas/erasure}. Decoding throws {@link IllegalArgumentException} for invalid data. */
 public final class ErasureZNode {
-    private static final String PARENT = "/barnabas/erasure";
+    private static final String PARENT = BarnabasZNode.PATH + "/erasure";
 
     /** The folder with the secret and the hashes of each open erasure. It is set with every change, so that one watch is enough. */
     public static final String OPEN = PARENT + "/open";
@@ -29,7 +29,7 @@ public final class ErasureZNode {
     /** The folder with the {@link FinishedErasures} of each topic that has some. It is set when one is written. */
     public static final String TOPICS = PARENT + "/topics";
     /** The folders that must exist, parents first. */
-    public static final List<String> FOLDERS = List.of("/barnabas", PARENT, REQUESTS, TOPICS, OPEN);
+    public static final List<String> FOLDERS = List.of(BarnabasZNode.PATH, PARENT, REQUESTS, TOPICS, OPEN);
 
     private static final int VERSION = 1;
 

@@ -7,8 +7,8 @@ import java.util.List;
  * of {@link ControllerEpochZNode} at that time, so the proof ends when a broker runs again.
  */
 public final class ExportCheckZNode {
-    public static final String PARENT = "/barnabas/export_checks";
-    public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
+    public static final String PARENT = BarnabasZNode.PATH + "/export_checks";
+    public static final List<String> FOLDERS = List.of(BarnabasZNode.PATH, PARENT);
 
     private ExportCheckZNode() {}
 

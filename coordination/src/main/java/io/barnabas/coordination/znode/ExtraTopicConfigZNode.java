@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * topic of that name. {@code <default>} has the defaults of all topics, and the id 0.
  */
 public final class ExtraTopicConfigZNode {
-    public static final String PARENT = "/barnabas/topic_config";
+    public static final String PARENT = BarnabasZNode.PATH + "/topic_config";
 
     /** The folders that must exist before the first znode, parents first. */
-    public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
+    public static final List<String> FOLDERS = List.of(BarnabasZNode.PATH, PARENT);
 
     private static final int VERSION = 1;
 

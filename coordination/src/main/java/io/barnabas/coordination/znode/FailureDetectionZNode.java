@@ -14,10 +14,10 @@ import java.util.Optional;
  */
 public final class FailureDetectionZNode {
     /** Parent of all marks. */
-    public static final String PARENT = "/barnabas/failure_detection";
+    public static final String PARENT = BarnabasZNode.PATH + "/failure_detection";
 
     /** The folders that must exist, parents first. */
-    public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
+    public static final List<String> FOLDERS = List.of(BarnabasZNode.PATH, PARENT);
 
     private static final int VERSION = 1;
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /barnabas/master_key}: the name of the master key that the cluster uses, a sample that it has wrapped, and the names of retired keys. */
 public final class MasterKeyZNode {
-    public static final String PATH = "/barnabas/master_key";
-    public static final List<String> FOLDERS = List.of("/barnabas");
+    public static final String PATH = BarnabasZNode.PATH + "/master_key";
+    public static final List<String> FOLDERS = List.of(BarnabasZNode.PATH);
 
     private static final int MAX_RETIRED = 1_000;
 

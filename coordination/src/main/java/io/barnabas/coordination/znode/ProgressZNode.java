@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /barnabas/progress/N}: a counter of the changes that a broker has seen. The broker's disk has a copy. */
 public final class ProgressZNode {
-    public static final String PARENT = "/barnabas/progress";
+    public static final String PARENT = BarnabasZNode.PATH + "/progress";
 
     /** The node that the first broker to notice a restore writes. The counters that are older belong to the backup. */
     public static final String RESTORE = PARENT + "/restore";

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /barnabas/roll}: the last rolling restart. It is never deleted, so that its version fences all earlier holders of the lease. */
 public final class RollingRestartLeaseZNode {
-    public static final String PATH = "/barnabas/roll";
+    public static final String PATH = BarnabasZNode.PATH + "/roll";
 
     private RollingRestartLeaseZNode() {}
 

@@ -10,10 +10,10 @@ import java.util.Map;
  * standby's session. The data is for operators. Apache's brokers do not use this folder.
  */
 public final class StandbyZNode {
-    private static final String PARENT = "/barnabas/controller_standbys";
+    static final String PARENT = BarnabasZNode.PATH + "/controller_standbys";
 
     /** The folders that must exist, parents first. */
-    public static final List<String> FOLDERS = List.of("/barnabas", PARENT);
+    public static final List<String> FOLDERS = List.of(BarnabasZNode.PATH, PARENT);
 
     /** All slots. */
     public static final List<String> PATHS = List.of(PARENT + "/0", PARENT + "/1");

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /barnabas/tier_store}: the marker of the cluster's built-in store, its locations, its generation, and the brokers that reach it. */
 public final class TierStoreZNode {
-    public static final String PATH = "/barnabas/tier_store";
-    public static final List<String> FOLDERS = List.of("/barnabas");
+    public static final String PATH = BarnabasZNode.PATH + "/tier_store";
+    public static final List<String> FOLDERS = List.of(BarnabasZNode.PATH);
 
     private static final int MAX_LOCATIONS = 100;
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * of its registration, and the controller deletes it.
  */
 public final class UncleanStartZNode {
-    public static final String PARENT = "/barnabas/unclean_starts";
+    public static final String PARENT = BarnabasZNode.PATH + "/unclean_starts";
 
     /** The size of a mark above which its lists of replicas are left out, so that the registration fits into one request. */
     private static final int MAX_BYTES = 256 * 1024;

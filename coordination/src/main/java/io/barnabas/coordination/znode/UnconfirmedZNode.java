@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnconfirmedZNode {
 
-    public static final String PARENT = "/barnabas/unconfirmed";
+    public static final String PARENT = BarnabasZNode.PATH + "/unconfirmed";
 
     /**
      * The parent of the summaries of the frozen topics' logs. Its data are the brokers' defaults. Only {@code
      * zookeeper-backup.sh} reads and writes these znodes, and defines their JSON.
      */
-    public static final String DISKS = "/barnabas/unconfirmed_disks";
+    public static final String DISKS = BarnabasZNode.PATH + "/unconfirmed_disks";
 
     private UnconfirmedZNode() {}
 

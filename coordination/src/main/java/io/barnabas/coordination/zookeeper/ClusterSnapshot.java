@@ -16,6 +16,7 @@ import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.BalancerZNode;
+import io.barnabas.coordination.znode.BarnabasZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
 import io.barnabas.coordination.znode.ConfigChangeZNode;
 import io.barnabas.coordination.znode.ControllerZNode;
@@ -129,9 +130,9 @@ public record ClusterSnapshot(
     private static void throwIfNotWritable(ZooKeeperMetadataStore store, ZooKeeperConfig config) {
         List<Write> writes = new ArrayList<>();
         writes.add(
-                store.await(store.exists("/barnabas", null)).isEmpty()
-                        ? Write.create("/barnabas", null)
-                        : Write.setData("/barnabas/controller_epoch", null, MetadataStore.ANY_VERSION));
+                store.await(store.exists(BarnabasZNode.PATH, null)).isEmpty()
+                        ? Write.create(BarnabasZNode.PATH, null)
+                        : Write.setData(BarnabasZNode.CONTROLLER_EPOCH, null, MetadataStore.ANY_VERSION));
         OUR_FOLDERS.forEach(folder -> writes.add(Write.create(folder + "/preflight", null)));
         for (Write write : writes) {
             // The check always fails, so nothing is written. ZooKeeper reports the first failure of a transaction.
@@ -139,9 +140,10 @@ public record ClusterSnapshot(
             Throwable thrown = store.await(
                     store.multi(List.of(write, check)).handle((results, failure) -> Futures.cause(failure)));
             if (MetadataStoreException.codeOf(thrown) == Code.NO_AUTH) {
-                throw new CoordinationException("A broker keeps its own znodes below /barnabas, but ZooKeeper at "
-                        + config.connect() + " does not let it write there: " + thrown.getMessage()
-                        + ". Check the ACL of that folder, zookeeper.set.acl and the broker's ZooKeeper credentials.");
+                throw new CoordinationException(
+                        "A broker keeps its own znodes below " + BarnabasZNode.PATH + ", but ZooKeeper at "
+                                + config.connect() + " does not let it write there: " + thrown.getMessage()
+                                + ". Check the ACL of that folder, zookeeper.set.acl and the broker's ZooKeeper credentials.");
             }
         }
     }

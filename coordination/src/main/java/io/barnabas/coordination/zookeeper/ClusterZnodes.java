@@ -11,6 +11,8 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStore.WriteResult;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreFutures;
+import io.barnabas.coordination.znode.BalancerZNode;
+import io.barnabas.coordination.znode.BarnabasZNode;
 import io.barnabas.coordination.znode.BrokerIdZNode;
 import io.barnabas.coordination.znode.BrokerSequenceIdZNode;
 import io.barnabas.coordination.znode.ClusterIdZNode;
@@ -46,7 +48,7 @@ public final class ClusterZnodes implements AutoCloseable {
 
     private static final List<String> ROOTS = List.of(
             "/admin",
-            "/barnabas",
+            BarnabasZNode.PATH,
             "/brokers",
             "/cluster",
             "/config",
@@ -67,14 +69,13 @@ public final class ClusterZnodes implements AutoCloseable {
      * The children of folders that only running brokers need. They are sequential, or valid only with the transaction ids of this
      * ensemble.
      */
-    private static final Pattern TRANSIENT = Pattern.compile(
-            "((/barnabas)?/config/changes|/kafka-acl(-extended)?-changes"
-                    + "|/delegation_token/token_changes|/(isr_change|log_dir_event)_notification"
-                    + "|/barnabas/(progress|eligible_replicas|unclean_starts|clean_stops|failure_detection|controller_standbys))/.*");
+    private static final Pattern TRANSIENT = Pattern.compile("(/config/changes|/kafka-acl(-extended)?-changes"
+            + "|/delegation_token/token_changes|/(isr_change|log_dir_event)_notification"
+            + "|" + String.join("|", BarnabasZNode.TRANSIENT_FOLDERS) + ")/.*");
 
     /** The znodes that change all the time, and that need not fit any other. They are read once. */
-    private static final Pattern BUSY =
-            Pattern.compile("/brokers/topics/[^/]+/partitions|/consumers|/barnabas/balancer|/latest_producer_id_block");
+    private static final Pattern BUSY = Pattern.compile(
+            "/brokers/topics/[^/]+/partitions|/consumers|/latest_producer_id_block|" + BalancerZNode.PARENT);
 
     /** The znodes of topics. Those of their partitions are too many for a quick check. */
     private static final Pattern TOPIC = Pattern.compile("/brokers/topics/[^/]+");

@@ -6,6 +6,7 @@ import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreFutures;
+import io.barnabas.coordination.znode.BarnabasZNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,12 +45,6 @@ public final class ZnodeAclMigration implements AutoCloseable {
      * command creates some of them all the same.
      */
     private static final Set<String> WITH_DATA = Set.of("/controller", "/controller_epoch", "/migration", "/feature");
-
-    /**
-     * The root of our own znodes, such as the reports of the failure detectors. A client that can write those can remove brokers from the
-     * cluster.
-     */
-    private static final String OF_BARNABAS = "/barnabas";
 
     /** The most requests that are in flight at a time. */
     private static final int BATCH = 500;
@@ -113,8 +108,9 @@ public final class ZnodeAclMigration implements AutoCloseable {
             }
             changeAll(List.of(root), true);
         }
-        if (exists(OF_BARNABAS)) {
-            changeAll(List.of(OF_BARNABAS), true);
+        // A client that can write the reports of the failure detectors can remove brokers from the cluster.
+        if (exists(BarnabasZNode.PATH)) {
+            changeAll(List.of(BarnabasZNode.PATH), true);
         }
     }
 

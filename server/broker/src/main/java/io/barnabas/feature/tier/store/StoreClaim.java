@@ -6,6 +6,7 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TierRegistry;
 import io.barnabas.coordination.TierRegistry.Entry;
+import io.barnabas.coordination.znode.TierStoreZNode;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.StoreSettings;
@@ -30,7 +31,6 @@ import java.util.stream.Stream;
  */
 public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerId, long timeoutMs) {
     private static final int MAX_ATTEMPTS = 3;
-    static final String ZNODE = "/barnabas/tier_store";
 
     /** Finds a tiered topic. It is called only if the answer matters, because it reads the settings of all topics. */
     @FunctionalInterface
@@ -89,8 +89,8 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
     /** A backup has the marker too. Segments that a broker wrote there would be missing for all others, and then leave the disks. */
     private static void throwIfCopy(BuiltInStore store, StoreSettings settings, Entry entry) throws IOException {
         String last = lastLocation(entry);
-        String cure =
-                "Correct barnabas.tier.url. To move the store, stop all brokers and delete the znode " + ZNODE + ".";
+        String cure = "Correct barnabas.tier.url. To move the store, stop all brokers and delete the znode "
+                + TierStoreZNode.PATH + ".";
         boolean isCopy;
         try {
             isCopy = store.hasCopyAt(settings.withLocation(last), entry.marker());
@@ -116,7 +116,7 @@ public record StoreClaim(TierRegistry registry, ConfigStore configs, int brokerI
             throw new ConfigException("The topic " + topic.get() + " is tiered, and its segments are in "
                     + lastLocation(entry.orElseThrow())
                     + ", which a plugin cannot read. Keep barnabas.tier.url. If the plugin does have all segments,"
-                    + " delete the znode " + ZNODE + ".");
+                    + " delete the znode " + TierStoreZNode.PATH + ".");
         }
     }
 

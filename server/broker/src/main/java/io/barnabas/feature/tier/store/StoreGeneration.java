@@ -1,5 +1,6 @@
 package io.barnabas.feature.tier.store;
 
+import io.barnabas.coordination.znode.TierStoreZNode;
 import io.barnabas.feature.tier.store.StoreCalls.Watch;
 import io.barnabas.metadata.TierProblems;
 import io.barnabas.storage.tier.BuiltInStore;
@@ -29,9 +30,9 @@ final class StoreGeneration {
         AHEAD(TierProblems.DELETIONS_SUSPENDED
                 + " The store is newer than ZooKeeper's data. If this cluster is a clone,"
                 + " give it a copy of the store. If ZooKeeper was restored, and no other cluster with this id uses the"
-                + " store, delete the znode " + StoreClaim.ZNODE + "."),
+                + " store, delete the znode " + TierStoreZNode.PATH + "."),
         BEHIND("The store is older than ZooKeeper's data, so it is a backup. Local retention waits. Mount the"
-                + " original. If that is lost, delete the znode " + StoreClaim.ZNODE
+                + " original. If that is lost, delete the znode " + TierStoreZNode.PATH
                 + ", and run kafka-tier.sh --verify.");
 
         final String problem;
