@@ -76,6 +76,21 @@ public record EligibleReplicas(
         return new EligibleReplicas(leader, replicas.size(), 0, List.of(), replicas, replicas, empty, List.of(), false);
     }
 
+    /**
+     * Returns the substitute for eligible replicas that a newer release has stored. Only the in-sync replicas of a current
+     * leader are known to be complete. Without a leader, all replicas have to report their logs.
+     */
+    public static EligibleReplicas unknown(PartitionImage partition) {
+        List<Integer> replicas = partition.replicas();
+        if (partition.leader() == LeaderAndIsr.NO_LEADER) {
+            return afterLossOfLogs(replicas.get(0), replicas, List.of());
+        }
+        List<Integer> others =
+                replicas.stream().filter(id -> !partition.isr().contains(id)).toList();
+        return new EligibleReplicas(
+                partition.leader(), replicas.size(), 0, List.of(), others, others, List.of(), List.of(), false);
+    }
+
     /** Whether the partition's state is from a backup of ZooKeeper. See {@link #afterRestore}. */
     public boolean isRestored() {
         return leader == LeaderAndIsr.NO_LEADER;

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads and writes the nodes under {@link ErasureZNode#TOPICS}. An invalid one counts as empty, so it takes no log offline. */
+/**
+ * Reads and writes the nodes under {@link ErasureZNode#TOPICS}. An invalid one counts as empty, so it takes no log
+ * offline. One of a newer release fails the call, because its erasures would be forgotten.
+ */
 final class FinishedErasureNodes {
     private final MetadataStore store;
     private volatile Snapshot known = new Snapshot(-1, Map.of());
@@ -111,7 +114,7 @@ final class FinishedErasureNodes {
     }
 
     private static FinishedErasures decode(String topic, Optional<Node> node) {
-        return node.flatMap(found -> Unreadable.skip(() -> ErasureZNode.decodeFinished(topic, found.data())))
+        return node.flatMap(found -> Unreadable.skipUnlessNewer(() -> ErasureZNode.decodeFinished(topic, found.data())))
                 .orElse(FinishedErasures.NONE);
     }
 }

@@ -66,8 +66,10 @@ public final class StartZNodes {
     /** The writes that mark the start as unclean; none if it is clean. */
     private static List<Write> mark(int brokerId, BrokerStart start, Optional<Node> lastProfile, List<String> marks) {
         // The replicas of a directory that has been taken out of log.dirs begin empty in the others.
+        // The profile of a newer release may name such a directory, so it counts as one.
         List<String> suspect = new ArrayList<>(lastProfile
-                .flatMap(node -> Unreadable.skip(() -> BrokerProfileZNode.logDirs(brokerId, node.data())))
+                .flatMap(node -> Unreadable.skip(
+                        () -> BrokerProfileZNode.logDirs(brokerId, node.data()), () -> List.of("unknown")))
                 .orElse(List.of()));
         suspect.removeAll(start.paths());
         long lastEpoch = lastProfile.map(node -> node.stat().mzxid()).orElse(BrokerRegistration.NO_EPOCH);

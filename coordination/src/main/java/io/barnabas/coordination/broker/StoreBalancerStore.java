@@ -8,7 +8,6 @@ import io.barnabas.controller.Election;
 import io.barnabas.coordination.BalancerStore;
 import io.barnabas.coordination.ClusterCoordination;
 import io.barnabas.coordination.CoordinationException;
-import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
 import io.barnabas.coordination.store.MetadataStore.Stat;
@@ -66,8 +65,8 @@ final class StoreBalancerStore implements BalancerStore {
 
     private CompletableFuture<Election> challenge(Node leader, Optional<Node> state, @Nullable Term current) {
         // Foreign data names no registered broker, so it is replaced.
-        int holder =
-                Unreadable.skip(() -> BalancerZNode.decodeLeader(leader.data())).orElse(-1);
+        int holder = Unreadable.skipUnlessNewer(() -> BalancerZNode.decodeLeader(leader.data()))
+                .orElse(-1);
         long session = leader.stat().ephemeralOwner();
         List<Write> removal =
                 List.of(Write.delete(BalancerZNode.LEADER, leader.stat().version()));
@@ -84,7 +83,16 @@ final class StoreBalancerStore implements BalancerStore {
                         : claim(removal, state));
     }
 
+    /** Reads the demotions before the claim, so that a broker that cannot read them leaves the balancer to the others. */
     private CompletableFuture<Election> claim(List<Write> removal, Optional<Node> stored) {
+        return StoreFutures.optional(store.get(BalancerZNode.DEMOTIONS))
+                .thenCompose(demotions -> claim(removal, stored, demotions));
+    }
+
+    private CompletableFuture<Election> claim(List<Write> removal, Optional<Node> stored, Optional<Node> demotions) {
+        Demotions demoted = demotions
+                .flatMap(node -> Unreadable.skipUnlessNewer(() -> BalancerZNode.decodeDemotions(node.data())))
+                .orElse(Demotions.NONE);
         BalancerState state =
                 stored.map(node -> BalancerZNode.decode(node.data())).orElse(BalancerState.INITIAL);
         int version = stored.map(node -> node.stat().version()).orElse(-1);
@@ -99,13 +107,8 @@ final class StoreBalancerStore implements BalancerStore {
                         : Write.setData(BalancerZNode.STATE, data, version));
         return StoreFutures.createMissing(store, stored.isEmpty() ? BalancerZNode.FOLDERS : List.of())
                 .thenCompose(nothing -> store.multi(writes))
-                .thenCompose(results -> StoreFutures.optional(store.get(BalancerZNode.DEMOTIONS)))
-                .thenApply(demotions -> new Election(
-                        brokerId,
-                        new StoreTerm(
-                                state.withDemotions(ClusterView.demotions(demotions)),
-                                version + 1,
-                                demotions.isPresent())));
+                .thenApply(results -> new Election(
+                        brokerId, new StoreTerm(state.withDemotions(demoted), version + 1, demotions.isPresent())));
     }
 
     private final class StoreTerm implements Term {

@@ -34,14 +34,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies the encryption rules to the present state of the store. A broker's own copy of the settings lacks the topics of other brokers.
  */
 final class StoreEncryptionRules implements EncryptionRules {
-    private static final Logger LOG = LoggerFactory.getLogger(StoreEncryptionRules.class);
 
     private static final String NOT_WITH_TIERING =
             "Encryption at rest does not work with tiered storage, because the remote store would get readable records. ";
@@ -81,12 +78,7 @@ final class StoreEncryptionRules implements EncryptionRules {
     }
 
     private static Optional<ClusterKeys> masterKeyIn(Node node) {
-        try {
-            return Optional.of(MasterKeyZNode.decode(node.data()));
-        } catch (IllegalArgumentException e) {
-            LOG.warn("Ignoring a znode with invalid data: {}", e.getMessage());
-            return Optional.empty();
-        }
+        return Unreadable.skipUnlessNewer(() -> MasterKeyZNode.decode(node.data()));
     }
 
     @Override

@@ -185,7 +185,7 @@ public final class StoreErasureStore implements ErasureStore {
     @Override
     public CompletableFuture<Optional<Erasure>> summary(Uuid id) {
         return StoreFutures.optional(store.get(ErasureZNode.path(id)))
-                .thenApply(found -> found.flatMap(node -> Unreadable.skip(
+                .thenApply(found -> found.flatMap(node -> Unreadable.skipUnlessNewer(
                         () -> ErasureZNode.decode(id, node.data()).withoutEndOffsets())));
     }
 

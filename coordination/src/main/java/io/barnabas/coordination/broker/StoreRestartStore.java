@@ -68,7 +68,8 @@ public final class StoreRestartStore implements RestartStore {
                             .filter(brokers::containsKey)
                             .orElse(-1),
                     lease.join()
-                            .flatMap(node -> Unreadable.skip(() -> RollingRestartLeaseZNode.decode(node.data())))
+                            .flatMap(node ->
+                                    Unreadable.skipUnlessNewer(() -> RollingRestartLeaseZNode.decode(node.data())))
                             .orElse(StoredLease.NONE),
                     lease.join().map(node -> node.stat().version()).orElse(NO_VERSION));
         });

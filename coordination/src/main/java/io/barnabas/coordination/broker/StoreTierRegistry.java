@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** Keeps the entry in {@link TierStoreZNode}. Invalid data counts as no entry. */
+/** Keeps the entry in {@link TierStoreZNode}. Invalid data counts as no entry, but newer data fails the call. */
 public final class StoreTierRegistry implements TierRegistry {
     /** All brokers of a cluster may start at once. */
     private static final int MAX_ATTEMPTS = 100;
@@ -45,7 +45,7 @@ public final class StoreTierRegistry implements TierRegistry {
     }
 
     private static Optional<Entry> entryIn(Optional<Node> node) {
-        return node.flatMap(present -> Unreadable.skip(() -> TierStoreZNode.decode(present.data())));
+        return node.flatMap(present -> Unreadable.skipUnlessNewer(() -> TierStoreZNode.decode(present.data())));
     }
 
     @Override

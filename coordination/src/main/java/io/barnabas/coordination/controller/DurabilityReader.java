@@ -100,9 +100,10 @@ final class DurabilityReader {
                             Set<Integer> foreign = new HashSet<>(brokerIds);
                             live.forEach(broker -> dropIfForeign(broker, profiles));
                             Map<Integer, Integer> defaults = new HashMap<>();
-                            profiles.forEach(
-                                    (id, node) -> Unreadable.skip(() -> BrokerProfileZNode.minIsr(id, node.data()))
-                                            .ifPresent(minIsr -> defaults.put(id, minIsr)));
+                            // A newer release reports its unclean starts too. The minimum 1 makes no replica eligible.
+                            profiles.forEach((id, node) -> Unreadable.skip(
+                                            () -> BrokerProfileZNode.minIsr(id, node.data()), () -> 1)
+                                    .ifPresent(minIsr -> defaults.put(id, minIsr)));
                             foreign.removeAll(defaults.keySet());
                             return new BrokerStarts(defaults, foreign, uncleanStarts(found));
                         },
@@ -172,7 +173,9 @@ final class DurabilityReader {
         nodes.forEach((path, node) -> EligibleReplicasZNode.ofPath(path)
                 .ifPresent(partition -> Optional.ofNullable(image.partition(partition))
                         .filter(state -> state.zxid() == node.stat().mzxid())
-                        .flatMap(state -> Unreadable.skip(() -> EligibleReplicasZNode.decode(partition, node.data())))
+                        .flatMap(state -> Unreadable.skip(
+                                () -> EligibleReplicasZNode.decode(partition, node.data()),
+                                () -> EligibleReplicas.unknown(state)))
                         .ifPresentOrElse(replicas -> valid.put(partition, replicas), () -> outdated.add(path))));
         return Futures.all(StoreFutures.chunks(outdated, DELETES_PER_MULTI).stream()
                         .map(fenced::deleteLeniently)

@@ -32,8 +32,7 @@ public final class BalancerZNode {
     /** The node with the {@link BalancerState}. Every election raises its version, which fences earlier leaders. */
     public static final String STATE = PARENT + "/state";
     /**
-     * The node with the {@link Demotions}, which the controller watches. It is written together with the state. It is no part of that,
-     * because older versions of Barnabas drop unknown fields when they write the state.
+     * The node with the {@link Demotions}, which the controller watches. It is written together with the state.
      */
     public static final String DEMOTIONS = PARENT + "/demotions";
 
@@ -46,7 +45,7 @@ public final class BalancerZNode {
     }
 
     public static int decodeLeader(byte @Nullable [] data) {
-        return Fields.of(LEADER, data).integer("brokerid");
+        return Fields.ofBarnabas(LEADER, data).integer("brokerid");
     }
 
     public static byte[] encode(BalancerState state) {
@@ -125,7 +124,7 @@ public final class BalancerZNode {
      * @throws IllegalArgumentException if the data is invalid, or of a newer version
      */
     public static BalancerState decode(byte @Nullable [] data) {
-        Fields fields = versioned(STATE, data);
+        Fields fields = Fields.ofBarnabas(STATE, data);
         Orders orders = new Orders(
                 constant(fields, "mode", Mode.class),
                 fields.flag("paused"),
@@ -170,21 +169,13 @@ public final class BalancerZNode {
      * @throws IllegalArgumentException if the data is invalid, or of a newer version
      */
     public static Demotions decodeDemotions(byte @Nullable [] data) {
-        Fields fields = versioned(DEMOTIONS, data);
+        Fields fields = Fields.ofBarnabas(DEMOTIONS, data);
         SortedMap<TopicPartition, Integer> displaced = new TreeMap<>();
         for (Fields each : fields.objects("displaced")) {
             each.partitions("partitions").forEach(partition -> displaced.put(partition, each.integer("broker")));
         }
         return new Demotions(
                 new TreeSet<>(fields.integers("demoted")), new TreeSet<>(fields.integers("returning")), displaced);
-    }
-
-    private static Fields versioned(String path, byte @Nullable [] data) {
-        Fields fields = Fields.of(path, data);
-        if (fields.integer("version") != VERSION) {
-            throw new IllegalArgumentException(path + " has the unknown version " + fields.integer("version"));
-        }
-        return fields;
     }
 
     private static Move move(Fields fields) {

@@ -41,7 +41,7 @@ public final class BrokerProfileZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static int minIsr(int brokerId, byte @Nullable [] data) {
-        return Fields.of(path(brokerId), data).integer("min_insync_replicas");
+        return Fields.ofBarnabas(path(brokerId), data).integer("min_insync_replicas");
     }
 
     /**
@@ -50,12 +50,12 @@ public final class BrokerProfileZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static List<String> features(int brokerId, byte @Nullable [] data) {
-        Fields fields = Fields.of(path(brokerId), data);
+        Fields fields = Fields.ofBarnabas(path(brokerId), data);
         return fields.has("features") ? fields.texts("features") : List.of();
     }
 
     public static List<String> logDirs(int brokerId, byte @Nullable [] data) {
-        return Fields.of(path(brokerId), data).texts("log_dirs");
+        return Fields.ofBarnabas(path(brokerId), data).texts("log_dirs");
     }
 
     /**
@@ -64,7 +64,7 @@ public final class BrokerProfileZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static List<String> runs(int brokerId, byte @Nullable [] data) {
-        Fields fields = Fields.of(path(brokerId), data);
+        Fields fields = Fields.ofBarnabas(path(brokerId), data);
         return fields.has("runs") ? fields.texts("runs") : List.of();
     }
 }

@@ -38,7 +38,7 @@ public final class CleanStopZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static CleanStop decode(int brokerId, long latestEpoch, byte @Nullable [] data) {
-        Fields fields = Fields.of(path(brokerId), data);
+        Fields fields = Fields.ofBarnabas(path(brokerId), data);
         long epoch = fields.number("broker_epoch");
         return new CleanStop(
                 epoch, epoch == latestEpoch, fields.has("partitions") ? fields.partitions("partitions") : null);

@@ -41,8 +41,10 @@ public final class ConfigZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static Map<String, String> decode(ConfigEntity entity, byte @Nullable [] data) {
-        return data == null || data.length == 0
-                ? Map.of()
-                : Fields.of(path(entity), data).textMap("config");
+        if (data == null || data.length == 0) {
+            return Map.of();
+        }
+        String path = path(entity);
+        return (path.startsWith(OUR_PARENT) ? Fields.ofBarnabas(path, data) : Fields.of(path, data)).textMap("config");
     }
 }

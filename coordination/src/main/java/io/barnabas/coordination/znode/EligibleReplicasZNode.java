@@ -63,7 +63,7 @@ public final class EligibleReplicasZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static EligibleReplicas decode(TopicPartition partition, byte @Nullable [] data) {
-        Fields fields = Fields.of(path(partition), data);
+        Fields fields = Fields.ofBarnabas(path(partition), data);
         return new EligibleReplicas(
                 fields.integer("leader"),
                 fields.integer("min_isr"),

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.znode;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.record.KeyHashes;
@@ -65,10 +66,12 @@ public final class ErasureZNode {
      */
     public static KeyHashes decodeKeys(Uuid id, byte @Nullable [] data) {
         try {
-            Fields fields = Fields.of(keysPath(id), data);
+            Fields fields = Fields.ofBarnabas(keysPath(id), data);
             return new KeyHashes(
                     Base64.getDecoder().decode(fields.text("secret")),
                     Base64.getDecoder().decode(fields.text("hashes")));
+        } catch (NewerFormatException e) {
+            throw e;
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(keysPath(id) + " is invalid");
         }
@@ -98,7 +101,7 @@ public final class ErasureZNode {
     }
 
     public static Erasure decode(Uuid id, byte @Nullable [] data) {
-        Fields fields = Fields.of(path(id), data);
+        Fields fields = Fields.ofBarnabas(path(id), data);
         return new Erasure(
                 id,
                 fields.text("principal"),
@@ -145,11 +148,11 @@ public final class ErasureZNode {
 
     /** Whether the broker of a report marks its logs before it confirms. Earlier versions did not. */
     public static boolean hasMarks(Uuid id, int broker, byte @Nullable [] report) {
-        return Fields.of(reportPath(id, broker), report).has("marks");
+        return Fields.ofBarnabas(reportPath(id, broker), report).has("marks");
     }
 
     public static Report decodeReport(Uuid id, int broker, byte @Nullable [] data) {
-        Fields fields = Fields.of(reportPath(id, broker), data);
+        Fields fields = Fields.ofBarnabas(reportPath(id, broker), data);
         SortedMap<TopicPartition, Receipt> receipts = new TreeMap<>();
         for (Fields topic : fields.objects("topics")) {
             for (Fields each : topic.objects("receipts")) {
@@ -179,7 +182,7 @@ public final class ErasureZNode {
     }
 
     public static FinishedErasures decodeFinished(String topic, byte @Nullable [] data) {
-        Fields fields = Fields.of(topicPath(topic), data);
+        Fields fields = Fields.ofBarnabas(topicPath(topic), data);
         return new FinishedErasures(
                 Uuid.fromString(fields.text("topic_id")),
                 fields.number("count"),

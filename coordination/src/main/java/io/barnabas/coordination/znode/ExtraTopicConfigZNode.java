@@ -40,7 +40,7 @@ public final class ExtraTopicConfigZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static Map<String, String> decode(String topic, Uuid topicId, byte @Nullable [] data) {
-        Fields fields = Fields.of(path(topic), data);
+        Fields fields = Fields.ofBarnabas(path(topic), data);
         return Uuid.fromString(fields.text("topic_id")).equals(topicId) ? fields.textMap("config") : Map.of();
     }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.znode;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,6 +25,20 @@ final class Fields {
 
     static Fields of(String path, byte @Nullable [] data) {
         return new Fields(path, Json.object(data, path));
+    }
+
+    /**
+     * Reads a znode below {@link BarnabasZNode#PATH}. All their formats have version 1.
+     *
+     * @throws NewerFormatException if the znode has a higher version
+     */
+    static Fields ofBarnabas(String path, byte @Nullable [] data) {
+        Fields fields = of(path, data);
+        int version = fields.integer("version", 1);
+        if (version > 1) {
+            throw new NewerFormatException(path, version);
+        }
+        return fields;
     }
 
     boolean has(String name) {

@@ -34,7 +34,7 @@ public final class MasterKeyZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static ClusterKeys decode(byte @Nullable [] data) {
-        Fields fields = Fields.of(PATH, data);
+        Fields fields = Fields.ofBarnabas(PATH, data);
         return new ClusterKeys(
                 new KeySample(fields.text("name"), fields.text("sample")),
                 fields.has("retired") ? fields.texts("retired") : List.of());

@@ -31,6 +31,6 @@ public final class ProgressZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static long decode(int brokerId, byte @Nullable [] data) {
-        return Fields.of(path(brokerId), data).number("count");
+        return Fields.ofBarnabas(path(brokerId), data).number("count");
     }
 }

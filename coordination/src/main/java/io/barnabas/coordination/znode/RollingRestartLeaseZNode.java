@@ -35,7 +35,7 @@ public final class RollingRestartLeaseZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static StoredLease decode(byte @Nullable [] data) {
-        Fields fields = Fields.of(PATH, data);
+        Fields fields = Fields.ofBarnabas(PATH, data);
         RollingRestartLease lease = new RollingRestartLease(
                 fields.text("holder"),
                 fields.flag("released"),

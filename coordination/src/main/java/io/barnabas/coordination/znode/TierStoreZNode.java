@@ -34,7 +34,7 @@ public final class TierStoreZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static Entry decode(byte @Nullable [] data) {
-        Fields fields = Fields.of(PATH, data);
+        Fields fields = Fields.ofBarnabas(PATH, data);
         return new Entry(
                 fields.text("marker"),
                 fields.texts("locations"),

@@ -79,7 +79,7 @@ public final class UncleanStartZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static UncleanStart decode(String name, int brokerId, long czxid, byte @Nullable [] data) {
-        Fields fields = Fields.of(path(name), data);
+        Fields fields = Fields.ofBarnabas(path(name), data);
         return new UncleanStart(
                 name,
                 brokerId,

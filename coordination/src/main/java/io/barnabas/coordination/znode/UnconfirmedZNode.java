@@ -47,6 +47,6 @@ public final class UnconfirmedZNode {
      * @throws IllegalArgumentException if the data is invalid
      */
     public static Map<String, String> decode(String topic, byte @Nullable [] data) {
-        return Fields.of(path(topic), data).textMap("config");
+        return Fields.ofBarnabas(path(topic), data).textMap("config");
     }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.feature.balancer;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
@@ -193,9 +194,12 @@ public final class Balancer implements AutoCloseable {
     }
 
     private void onFailure(Throwable cause) {
-        String why = cause instanceof IllegalArgumentException
-                ? "The balancer cannot run until its znode is repaired or deleted: " + cause.getMessage()
-                : "";
+        String why = "";
+        if (cause instanceof NewerFormatException) {
+            why = "The balancer cannot run on this broker: " + cause.getMessage();
+        } else if (cause instanceof IllegalArgumentException) {
+            why = "The balancer cannot run until its znode is repaired or deleted: " + cause.getMessage();
+        }
         if (!why.isEmpty() && !why.equals(electionError)) {
             LOG.error(why);
         } else {

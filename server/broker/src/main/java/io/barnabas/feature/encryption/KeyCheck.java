@@ -1,6 +1,8 @@
 package io.barnabas.feature.encryption;
 
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.EncryptionRules;
 import io.barnabas.coordination.EncryptionRules.KeySample;
 import io.barnabas.storage.encryption.KeyUnavailableException;
@@ -159,8 +161,11 @@ final class KeyCheck {
                     .toList();
             var unused = rules.recordMasterKey(key, isChange, older).whenComplete((nothing, thrown) -> {
                 if (thrown != null) {
-                    LOG.debug("The master key is recorded in ZooKeeper again", thrown);
-                    recorded = false;
+                    LOG.debug("Could not record the master key in ZooKeeper", thrown);
+                    // It is tried again, unless the record belongs to a newer release.
+                    if (!(Futures.cause(thrown) instanceof NewerFormatException)) {
+                        recorded = false;
+                    }
                     return;
                 }
                 replaced.removeAll(older);

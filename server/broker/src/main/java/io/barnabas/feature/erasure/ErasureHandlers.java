@@ -1,5 +1,6 @@
 package io.barnabas.feature.erasure;
 
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -163,7 +164,9 @@ public final class ErasureHandlers {
             Throwable cause = Futures.cause(thrown);
             throw cause instanceof ApiException refusal
                     ? refusal
-                    : new ApiException(Errors.REQUEST_TIMED_OUT, cause.getMessage());
+                    : new ApiException(
+                            cause instanceof NewerFormatException ? Errors.INVALID_REQUEST : Errors.REQUEST_TIMED_OUT,
+                            cause.getMessage());
         });
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.feature.erasure;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.Failures;
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Futures;
@@ -40,6 +41,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -241,7 +243,9 @@ public final class ErasureRunner implements AutoCloseable {
                                 Futures.cause(thrown) instanceof Error error ? Failures.triage(error) : thrown);
                         stale = true;
                     }
-                    if (woken || stale || !open.isEmpty()) {
+                    if (thrown != null && Futures.cause(thrown) instanceof NewerFormatException) {
+                        timer.set(REREAD_MS);
+                    } else if (woken || stale || !open.isEmpty()) {
                         timer.set(woken && thrown == null ? MIN_ROUND_MS : ROUND_MS);
                     }
                 });
@@ -280,12 +284,17 @@ public final class ErasureRunner implements AutoCloseable {
                             .thenApply(keys -> keys.map(each -> new OpenErasure(
                                     brokerId, found.get(), each, rewrites, ages, this::clusterHasTier)));
                 })
-                // One invalid node must not hold up the other erasures, or the start of the broker.
-                .exceptionally(thrown -> Unreadable.<OpenErasure>skip(() -> {
-                    throw Futures.cause(thrown) instanceof IllegalArgumentException invalid
-                            ? invalid
-                            : new CompletionException(Futures.cause(thrown));
-                }));
+                .exceptionally(thrown -> {
+                    Supplier<OpenErasure> failure = () -> {
+                        throw Futures.cause(thrown) instanceof IllegalArgumentException invalid
+                                ? invalid
+                                : new CompletionException(Futures.cause(thrown));
+                    };
+                    // One invalid node must not hold up the other erasures, or the start of the broker. An erasure of a
+                    // newer release stays open without this broker's receipt. It fails the start, because the broker
+                    // cannot tell which logs it must withhold.
+                    return cluster == null ? Unreadable.skipUnlessNewer(failure) : Unreadable.skip(failure);
+                });
     }
 
     private CompletableFuture<Void> step(OpenErasure erasure) {

@@ -1,5 +1,7 @@
 package io.barnabas.storage.encryption;
 
+import io.barnabas.common.NewerFormatException;
+
 /**
  * Thrown when a key is missing, wrong or out of reach. This is no {@link java.io.IOException}, because it must not count as damage of a log
  * or a disk.
@@ -14,6 +16,11 @@ public final class KeyUnavailableException extends RuntimeException {
      */
     public KeyUnavailableException(String message) {
         super(message);
+    }
+
+    /** Creates the exception for a file of a newer release. Its log stays offline and unchanged, as without its key. */
+    public KeyUnavailableException(NewerFormatException cause) {
+        super(cause.getMessage(), cause);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.barnabas.storage.encryption;
 
+import io.barnabas.common.NewerFormatException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -81,18 +82,23 @@ public final class SegmentKey {
      * @param name the file's path, for the error message
      * @param topicKey the key of the file's directory, if there is one
      * @return null if the file is not encrypted
-     * @throws KeyUnavailableException if it is, but not with this key
+     * @throws KeyUnavailableException if it is, but not with this key, or in a newer format
      */
     public static @Nullable SegmentKey read(FileChannel file, Path name, @Nullable TopicKey topicKey)
             throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
-        while (header.hasRemaining()) {
-            if (file.read(header, header.position()) < 0) {
-                return null;
-            }
+        int count = 0;
+        while (header.hasRemaining() && count >= 0) {
+            count = file.read(header, header.position());
+        }
+        // Before the size and the checksum, which a newer header may have elsewhere. A torn header has zeros, not a
+        // version.
+        long version = header.getLong(0) ^ MAGIC;
+        if (version > 0 && version <= 0xff) {
+            throw new KeyUnavailableException(new NewerFormatException(name, version));
         }
         int end = HEADER_BYTES - Integer.BYTES;
-        if (header.getLong(0) != MAGIC || header.getInt(end) != checksum(header.array())) {
+        if (header.hasRemaining() || version != 0 || header.getInt(end) != checksum(header.array())) {
             return null;
         }
         Path keyFile = name.resolveSibling(TopicKeyFile.NAME);

@@ -1,5 +1,6 @@
 package io.barnabas.storage.encryption;
 
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.storage.encryption.MasterKey.Wrapped;
 import io.barnabas.storage.log.checkpoint.AtomicFile;
 import java.io.IOException;
@@ -32,6 +33,9 @@ public record TopicKeyFile(Wrapped wrapped, List<String> olderKeys) {
             return Optional.empty();
         }
         List<String> lines = content.lines().toList();
+        if (!lines.isEmpty() && lines.get(0).matches("[2-9]|[1-9]\\d{1,8}")) {
+            throw new KeyUnavailableException(new NewerFormatException(file, Long.parseLong(lines.get(0))));
+        }
         if (lines.size() < FIXED_LINES || !lines.get(0).equals(version(lines.size() - FIXED_LINES))) {
             throw new KeyUnavailableException(file + " is no key file of version 0 or 1.");
         }

@@ -134,7 +134,7 @@ public final class LogLoader {
     /**
      * Cleans the directory up and finds the segments. It reads almost no data.
      *
-     * @throws KeyUnavailableException if the log's key is missing or wrong; nothing has changed
+     * @throws KeyUnavailableException if the log's key is missing or wrong, or a file has a newer format; nothing has changed
      */
     public void begin() throws IOException {
         TopicPartition tp = context.topicPartition();
@@ -142,6 +142,9 @@ public final class LogLoader {
         confirmLogStart();
         topicId = new LogTopicId(tp, directory);
         names = LogFileNames.list(directory);
+        if (names.contains(ErasureMark.NAME)) {
+            ErasureMark.throwIfNewer(directory);
+        }
         KeyFiles keys = context.logDir().keys();
         // Nothing is changed before all keys are known to fit. With a wrong key, intact segments look damaged, and
         // recovery would cut them off.
@@ -341,6 +344,9 @@ public final class LogLoader {
             found.add(LogSegment.open(directory, baseOffset, LocalLog.segmentConfig(config, context), ofSegment));
         }
         if (key == null && config.encrypted()) {
+            if (names.contains(ErasureMark.NAME)) {
+                ErasureMark.throwIfNewer(directory);
+            }
             KeyFiles keys = context.logDir().keys();
             key = keys.ring().forNewLog(context.topicPartition().topic());
             keys.store(context.logDir(), directory, key);

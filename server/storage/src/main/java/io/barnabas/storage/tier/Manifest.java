@@ -1,5 +1,6 @@
 package io.barnabas.storage.tier;
 
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.storage.tier.RemoteStore.Index;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,12 +67,11 @@ record Manifest(RemoteSegment segment, Checksums log, List<Checksums> indexes, i
         }
         int version = in.getInt();
         int size = in.getInt();
-        if (version != VERSION) {
-            throw new IOException("The object " + name + " has the unknown version " + version
-                    + ". It is damaged, or a newer release has written it.");
+        if (version > VERSION) {
+            throw new IOException(new NewerFormatException("The object " + name, version).getMessage());
         }
-        if (size <= PREFIX_BYTES || size > MAX_BYTES) {
-            throw new DamagedObjectException(name, "its manifest has an impossible size");
+        if (version < VERSION || size <= PREFIX_BYTES || size > MAX_BYTES) {
+            throw new DamagedObjectException(name, "its manifest has an impossible version or size");
         }
         if (size > in.limit()) {
             bytes = download(objects, name, size);
