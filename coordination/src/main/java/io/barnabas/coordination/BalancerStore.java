@@ -42,7 +42,7 @@ public interface BalancerStore {
         /** Reads the replicas and the state of partitions, which a broker's metadata may not have yet. Leaves out missing ones. */
         CompletableFuture<Map<TopicPartition, PartitionImage>> read(Set<TopicPartition> partitions);
 
-        /** Whether a broker is registered, and would ignore demotions as the controller: it is Apache's, or an older Barnabas. */
+        /** Whether a broker is registered, and would ignore demotions as the controller, because it is Apache's. */
         CompletableFuture<Boolean> ignoresDemotions(int brokerId);
 
         /**

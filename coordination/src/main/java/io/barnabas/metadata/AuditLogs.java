@@ -45,7 +45,7 @@ public final class AuditLogs {
         notAuditing.put(
                 brokerId,
                 "Broker " + brokerId
-                        + " does not audit the requests that it serves. It runs Apache Kafka or an older release.");
+                        + " does not audit the requests that it serves. It runs Apache Kafka.");
     }
 
     /** Adds a broker whose request has failed. */

@@ -159,10 +159,8 @@ final class StoreBalancerStore implements BalancerStore {
             return StoreFutures.optional(store.get(BrokerIdZNode.path(id)))
                     .thenCombine(
                             StoreFutures.optional(store.get(BrokerProfileZNode.path(id))),
-                            (registration, profile) -> registration.isPresent()
-                                    && !(FeatureObstacles.isOurs(registration.get(), profile)
-                                            && FeatureObstacles.features(id, profile)
-                                                    .contains(Demotions.FEATURE)));
+                            (registration, profile) ->
+                                    registration.isPresent() && !FeatureObstacles.isOurs(registration.get(), profile));
         }
 
         @Override

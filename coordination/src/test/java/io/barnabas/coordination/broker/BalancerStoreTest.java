@@ -137,7 +137,7 @@ class BalancerStoreTest {
     }
 
     @Test
-    void shouldKeepTheDemotionsOutOfTheStateThatAnOlderVersionRewrites() {
+    void shouldKeepTheDemotionsOutOfTheState() {
         value(value(first.elect(null)).term().store(BUSY));
 
         assertArrayEquals(

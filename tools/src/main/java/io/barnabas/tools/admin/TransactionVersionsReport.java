@@ -83,7 +83,7 @@ final class TransactionVersionsReport extends Report {
                     + some(List.copyOf(missing)) + ".");
         }
         if (!responses.unsupported().isEmpty() && (all.isEmpty() || !missing.isEmpty())) {
-            obstacles.add("These brokers cannot tell, because they run Apache Kafka or an older Barnabas: "
+            obstacles.add("These brokers cannot tell, because they run Apache Kafka: "
                     + some(List.copyOf(responses.unsupported())) + ".");
         } else if (all.isEmpty()) {
             obstacles.add("No broker has answered.");

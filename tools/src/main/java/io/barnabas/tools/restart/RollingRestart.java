@@ -209,7 +209,7 @@ final class RollingRestart {
                 if (e.error() != Errors.INVALID_REQUEST && e.error() != Errors.UNSUPPORTED_VERSION) {
                     throw e;
                 }
-                // The rolling restart may be the upgrade that brings demotions, and a restart is safe without one.
+                // Apache's brokers have no demotions, and a restart is safe without one.
                 out.println((demoted
                                 ? "  It could not be demoted. "
                                 : "  Run kafka-balance.sh --undemote " + id + " later if it is still demoted. ")

@@ -80,7 +80,7 @@ class BalanceCommandTest {
                         .setPort(broker.port()))));
         broker.serve(ApiKeys.ALTER_BALANCER, request -> {
             changes.add(request);
-            return new AlterBalancerResponseData().setBalancerId(1).setSupportsDemotion(true);
+            return new AlterBalancerResponseData().setBalancerId(1);
         });
         broker.serve(
                 ApiKeys.DESCRIBE_BALANCER,
@@ -460,15 +460,6 @@ class BalanceCommandTest {
         states.addAll(Collections.nCopies(400, demoted(new BalancerHandover().setPending(1))));
         assertEquals(1, run("--demote 3"));
         assertEquals("No leadership has moved for a long time. The cluster keeps trying.", firstError());
-    }
-
-    @Test
-    void shouldFailADemotionThatAnOlderBalancerIgnores() {
-        broker.serve(ApiKeys.ALTER_BALANCER, request -> new AlterBalancerResponseData().setBalancerId(1));
-
-        assertEquals(1, run("--demote 3 --no-wait"));
-
-        assertTrue(firstError().contains("whose version of Barnabas has no demotions"), firstError());
     }
 
     @Test

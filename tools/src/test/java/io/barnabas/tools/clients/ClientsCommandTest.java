@@ -95,7 +95,7 @@ class ClientsCommandTest {
         assertEquals(
                 """
                 3 clients on 2 brokers. Requests: 170/s, in: 2 MB/s, out: 3 kB/s.
-                The clients of broker 3 are not shown: it runs Apache Kafka or an older Barnabas.
+                The clients of broker 3 are not shown: it runs Apache Kafka.
                 The clients of broker 4 are not shown: it is not running.
 
                 USER   CLIENT-ID  ADDRESS    SOFTWARE    TIME      REQUESTS  IN      OUT     ERRORS  THROTTLE  SEEN  TOPICS           CAUSE

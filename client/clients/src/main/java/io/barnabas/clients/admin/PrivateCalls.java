@@ -84,22 +84,14 @@ public final class PrivateCalls {
                 .start();
     }
 
-    /** Changes the balancer. INVALID_REQUEST refuses the change, and UNSUPPORTED_VERSION a demotion that the balancer is too old for. */
+    /** Changes the balancer. INVALID_REQUEST refuses the change. */
     public CompletableFuture<AlterBalancerResponseData> alterBalancer(AlterBalancerRequestData request) {
         return new Search<AlterBalancerResponseData>(
                         "The balancer",
                         new RequestSpec(ApiKeys.ALTER_BALANCER, version -> request, AlterBalancerResponseData::new),
                         response -> new Response(response.errorCode(), response.errorMessage(), response.balancerId()),
                         CallOptions.DEFAULT)
-                .start()
-                .thenApply(response -> {
-                    if ((request.demote() >= 0 || request.undemote() >= 0) && !response.supportsDemotion()) {
-                        throw Errors.UNSUPPORTED_VERSION.exception(
-                                "The balancer runs on broker " + response.balancerId()
-                                        + ", whose version of Barnabas has no demotions. Upgrade that broker first.");
-                    }
-                    return response;
-                });
+                .start();
     }
 
     /** Describes the rolling restart, and checks whether each of these brokers may be stopped; null for all brokers. */

@@ -20,7 +20,7 @@ public final class ClientList {
 
     /** The reasons why the clients of a broker are not known. */
     public enum Unseen {
-        UNSUPPORTED("runs Apache Kafka or an older Barnabas"),
+        UNSUPPORTED("runs Apache Kafka"),
         NOT_RUNNING("is not running"),
         NO_RESPONSE("does not respond"),
         REFUSED("has refused the request");

@@ -116,8 +116,7 @@ final class BalancerActions {
         return plan.handovers().stream()
                 .filter(each -> each.brokerId() == broker)
                 .findFirst()
-                .orElseThrow(() -> new ActionException("The balancer runs on broker " + plan.balancerId()
-                        + ", whose version of Barnabas has no demotions. Upgrade that broker first."));
+                .orElseThrow();
     }
 
     /**

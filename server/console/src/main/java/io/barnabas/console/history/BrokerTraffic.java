@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /** Calculates the traffic of each broker's clients from its counters. One thread uses it. */
 final class BrokerTraffic {
-    static final String UNSUPPORTED = "Apache Kafka or an older Barnabas";
+    static final String UNSUPPORTED = "Apache Kafka";
     static final String NO_RESPONSE = "no response";
     static final String REFUSED = "request refused";
 

@@ -239,11 +239,6 @@ class BalancerActionsTest {
                 changes.toString());
     }
 
-    @Test
-    void shouldNotOfferADemotionThatAnOlderBalancerWouldIgnore() {
-        assertHas(preview("demote"), "whose version of Barnabas has no demotions");
-    }
-
     private Response preview(String action) {
         return pages.balancerPreviews(new BalancerClient(cluster, 1))
                 .get("/actions/" + action)
