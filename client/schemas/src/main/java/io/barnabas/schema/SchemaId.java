@@ -1,5 +1,6 @@
 package io.barnabas.schema;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.Serializable;
 import java.util.UUID;
 
@@ -9,7 +10,7 @@ import java.util.UUID;
  * @param id 0 if there is a GUID
  * @param guid null if there is an id
  */
-public record SchemaId(int id, UUID guid) implements Serializable {
+public record SchemaId(@JsonProperty("id") int id, @JsonProperty("guid") UUID guid) implements Serializable {
     public static SchemaId of(int id) {
         return new SchemaId(id, null);
     }

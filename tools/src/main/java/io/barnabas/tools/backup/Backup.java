@@ -1,5 +1,6 @@
 package io.barnabas.tools.backup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.coordination.zookeeper.Znode;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.tools.TerseException;
@@ -29,7 +30,10 @@ record Backup(Header header, SortedMap<String, Znode> znodes) {
     private static final JsonLines<Header, Znode> FORMAT = new JsonLines<>("backup", Header.class, Znode.class);
 
     /** The origin of a backup. */
-    record Header(String clusterId, long takenMs, Set<Integer> liveBrokers) {}
+    record Header(
+            @JsonProperty("clusterId") String clusterId,
+            @JsonProperty("takenMs") long takenMs,
+            @JsonProperty("liveBrokers") Set<Integer> liveBrokers) {}
 
     boolean exists() {
         return !znodes.isEmpty();

@@ -1,5 +1,6 @@
 package io.barnabas.tools.backup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.coordination.znode.ConfigZNode;
 import io.barnabas.coordination.znode.UnconfirmedZNode;
 import io.barnabas.metadata.ConfigEntity;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param byBroker the defaults by broker id, and by the name of the topic's setting
  */
-record BrokerDefaults(Map<Integer, Map<String, String>> byBroker) {
+record BrokerDefaults(@JsonProperty("byBroker") Map<Integer, Map<String, String>> byBroker) {
 
     static final List<String> NAMES = List.of(
             LogConfigKeys.CLEANUP_POLICY,

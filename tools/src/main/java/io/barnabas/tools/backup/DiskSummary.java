@@ -1,5 +1,6 @@
 package io.barnabas.tools.backup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.tools.backup.Inventory.Segment;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,13 +16,18 @@ import java.util.List;
  * @param isComplete false if a lost broker may have further partitions
  */
 record DiskSummary(
-        long oldestMs, List<Long> partitionBytes, List<Step> steps, long remoteRecords, boolean isComplete, Kept kept) {
+        @JsonProperty("oldestMs") long oldestMs,
+        @JsonProperty("partitionBytes") List<Long> partitionBytes,
+        @JsonProperty("steps") List<Step> steps,
+        @JsonProperty("remoteRecords") long remoteRecords,
+        @JsonProperty("isComplete") boolean isComplete,
+        @JsonProperty("kept") Kept kept) {
 
     /** Bounds the size of the znode. */
     private static final int MAX_STEPS = 100;
 
     /** Segments of about one age, with the time of the oldest one. */
-    record Step(long timeMs, long bytes) {}
+    record Step(@JsonProperty("timeMs") long timeMs, @JsonProperty("bytes") long bytes) {}
 
     /**
      * Lower bounds of a topic's former retention: the most that the brokers have kept of a partition, although retention and the cleaner
@@ -32,7 +38,11 @@ record DiskSummary(
      * @param dirtyRatio the part of the closed segments that is not compacted
      * @param wasCompacted whether the log cleaner has a checkpoint. It stays when a topic is no longer compacted
      */
-    record Kept(long ms, long bytes, double dirtyRatio, boolean wasCompacted) {
+    record Kept(
+            @JsonProperty("ms") long ms,
+            @JsonProperty("bytes") long bytes,
+            @JsonProperty("dirtyRatio") double dirtyRatio,
+            @JsonProperty("wasCompacted") boolean wasCompacted) {
 
         private Kept max(Kept other) {
             return new Kept(

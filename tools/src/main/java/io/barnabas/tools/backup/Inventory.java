@@ -1,5 +1,6 @@
 package io.barnabas.tools.backup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint;
 import java.io.IOException;
@@ -20,13 +21,13 @@ record Inventory(Broker broker, List<Log> logs) {
      * @param progress the counter of the changes that it has seen, or 0 if it has never run as a Barnabas broker
      */
     record Broker(
-            int id,
-            String clusterId,
-            long takenMs,
-            long lastRanMs,
-            long progress,
-            List<String> logDirs,
-            Settings settings) {
+            @JsonProperty("id") int id,
+            @JsonProperty("clusterId") String clusterId,
+            @JsonProperty("takenMs") long takenMs,
+            @JsonProperty("lastRanMs") long lastRanMs,
+            @JsonProperty("progress") long progress,
+            @JsonProperty("logDirs") List<String> logDirs,
+            @JsonProperty("settings") Settings settings) {
 
         /** Returns a time after which the broker has applied the retention at least once. */
         long checkedMs() {
@@ -42,17 +43,18 @@ record Inventory(Broker broker, List<Log> logs) {
      * @param defaults the values of {@link BrokerDefaults#NAMES}
      */
     record Settings(
-            int minIsr,
-            int reservedMaxId,
-            boolean setAcl,
-            boolean hasAuthorizer,
-            boolean allowEveryone,
-            Map<String, InternalTopic> internalTopics,
-            Map<String, String> defaults,
-            long retentionCheckMs) {}
+            @JsonProperty("minIsr") int minIsr,
+            @JsonProperty("reservedMaxId") int reservedMaxId,
+            @JsonProperty("setAcl") boolean setAcl,
+            @JsonProperty("hasAuthorizer") boolean hasAuthorizer,
+            @JsonProperty("allowEveryone") boolean allowEveryone,
+            @JsonProperty("internalTopics") Map<String, InternalTopic> internalTopics,
+            @JsonProperty("defaults") Map<String, String> defaults,
+            @JsonProperty("retentionCheckMs") long retentionCheckMs) {}
 
     /** An internal topic as the broker would create it. */
-    record InternalTopic(int partitions, Map<String, String> configs) {}
+    record InternalTopic(
+            @JsonProperty("partitions") int partitions, @JsonProperty("configs") Map<String, String> configs) {}
 
     /**
      * The log of one replica.
@@ -62,14 +64,14 @@ record Inventory(Broker broker, List<Log> logs) {
      * @param tier null if it shows nothing of tiered storage
      */
     record Log(
-            String topic,
-            int partition,
-            String topicId,
-            End end,
-            boolean encrypted,
-            boolean compacted,
-            Content content,
-            Tier tier) {
+            @JsonProperty("topic") String topic,
+            @JsonProperty("partition") int partition,
+            @JsonProperty("topicId") String topicId,
+            @JsonProperty("end") End end,
+            @JsonProperty("encrypted") boolean encrypted,
+            @JsonProperty("compacted") boolean compacted,
+            @JsonProperty("content") Content content,
+            @JsonProperty("tier") Tier tier) {
 
         TopicPartition name() {
             return new TopicPartition(topic, partition);
@@ -85,11 +87,11 @@ record Inventory(Broker broker, List<Log> logs) {
      * @param segments the segments that are not empty, in order
      */
     record Content(
-            long writtenMs,
-            long oldestMs,
-            long remoteRecords,
-            List<Segment> segments,
-            List<LeaderEpochCheckpoint.Line> epochs) {}
+            @JsonProperty("writtenMs") long writtenMs,
+            @JsonProperty("oldestMs") long oldestMs,
+            @JsonProperty("remoteRecords") long remoteRecords,
+            @JsonProperty("segments") List<Segment> segments,
+            @JsonProperty("epochs") List<LeaderEpochCheckpoint.Line> epochs) {}
 
     /**
      * A segment of a log.
@@ -97,7 +99,11 @@ record Inventory(Broker broker, List<Log> logs) {
      * @param newestMs the time from which retention counts its age
      * @param isCleaned whether it is below the checkpoint of the log cleaner
      */
-    record Segment(long bytes, long newestMs, long writtenMs, boolean isCleaned) {}
+    record Segment(
+            @JsonProperty("bytes") long bytes,
+            @JsonProperty("newestMs") long newestMs,
+            @JsonProperty("writtenMs") long writtenMs,
+            @JsonProperty("isCleaned") boolean isCleaned) {}
 
     /**
      * The signs of tiered storage in a log.
@@ -106,7 +112,10 @@ record Inventory(Broker broker, List<Log> logs) {
      * @param topicIds the topics with remote segments, if it is a log of {@code __remote_log_metadata}
      * @param emptiedIds the other topics that such a log names. All their remote segments are deleted
      */
-    record Tier(boolean startsInTier, List<String> topicIds, List<String> emptiedIds) {}
+    record Tier(
+            @JsonProperty("startsInTier") boolean startsInTier,
+            @JsonProperty("topicIds") List<String> topicIds,
+            @JsonProperty("emptiedIds") List<String> emptiedIds) {}
 
     /**
      * The end of a log. A missing value is -1.
@@ -114,7 +123,11 @@ record Inventory(Broker broker, List<Log> logs) {
      * @param lastEpoch the leader epoch of the last batch
      * @param highestEpoch also counts epochs without records
      */
-    record End(long offset, int lastEpoch, int highestEpoch, long highestProducerId) {}
+    record End(
+            @JsonProperty("offset") long offset,
+            @JsonProperty("lastEpoch") int lastEpoch,
+            @JsonProperty("highestEpoch") int highestEpoch,
+            @JsonProperty("highestProducerId") long highestProducerId) {}
 
     static Inventory read(Path file) throws IOException {
         return FORMAT.read(file, Inventory::new);

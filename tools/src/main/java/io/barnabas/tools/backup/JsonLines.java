@@ -3,10 +3,16 @@ package io.barnabas.tools.backup;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.TextFiles;
+import io.barnabas.coordination.zookeeper.Znode;
+import io.barnabas.coordination.zookeeper.Znode.Permission;
+import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint.Line;
+import io.barnabas.tools.StoredForm;
 import io.barnabas.tools.TerseException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,6 +26,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -33,8 +41,35 @@ import java.util.zip.CheckedOutputStream;
  */
 record JsonLines<H, E>(String kind, Class<H> headerType, Class<E> entryType) {
 
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+            .addModule(StoredForm.of(
+                    Znode.class,
+                    StoredZnode.class,
+                    znode -> new StoredZnode(znode.path(), znode.data(), znode.acl(), znode.version()),
+                    stored -> new Znode(stored.path(), stored.data(), stored.acl(), stored.version())))
+            .addModule(StoredForm.of(
+                    Permission.class,
+                    StoredPermission.class,
+                    entry -> new StoredPermission(entry.scheme(), entry.id(), entry.bits()),
+                    stored -> new Permission(stored.scheme(), stored.id(), stored.bits())))
+            .addModule(StoredForm.of(
+                    Line.class,
+                    StoredEpoch.class,
+                    line -> new StoredEpoch(line.epoch(), line.startOffset()),
+                    stored -> new Line(stored.epoch(), stored.startOffset())))
+            .build();
+
+    private record StoredZnode(
+            @JsonProperty("path") String path,
+            @JsonProperty("data") byte[] data,
+            @JsonProperty("acl") List<Permission> acl,
+            @JsonProperty("version") int version) {}
+
+    private record StoredPermission(
+            @JsonProperty("scheme") String scheme, @JsonProperty("id") String id, @JsonProperty("bits") int bits) {}
+
+    private record StoredEpoch(@JsonProperty("epoch") int epoch, @JsonProperty("startOffset") long startOffset) {}
 
     void write(OutputStream out, H header, Collection<E> entries) throws IOException {
         CheckedOutputStream checked = new CheckedOutputStream(out, new CRC32C());
@@ -64,6 +99,11 @@ record JsonLines<H, E>(String kind, Class<H> headerType, Class<E> entryType) {
         }
         if (lines.isEmpty()) {
             throw new TerseException(file + " is empty. The command that should have written it may have failed.");
+        }
+        Matcher newer = Pattern.compile(Pattern.quote(formatPrefix()) + "([2-9]|[1-9]\\d{1,8})[,}].*")
+                .matcher(lines.get(0));
+        if (newer.matches()) {
+            throw new TerseException(new NewerFormatException(file, Long.parseLong(newer.group(1))).getMessage());
         }
         if (!lines.get(0).equals(format())) {
             throw new TerseException(file + " is no " + kind + " of this version of zookeeper-backup.sh.");
@@ -99,7 +139,11 @@ record JsonLines<H, E>(String kind, Class<H> headerType, Class<E> entryType) {
     }
 
     private String format() {
-        return "{\"format\":\"barnabas-" + kind + "\",\"version\":1}";
+        return formatPrefix() + "1}";
+    }
+
+    private String formatPrefix() {
+        return "{\"format\":\"barnabas-" + kind + "\",\"version\":";
     }
 
     private static String trailer(long checksum) {

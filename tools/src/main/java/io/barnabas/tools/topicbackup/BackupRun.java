@@ -168,7 +168,7 @@ final class BackupRun extends Report {
             if (ids.add(started)) {
                 try {
                     throwIfOtherCluster(store.marker(started).clusterId(), clusterId);
-                } catch (DamagedException ignored) {
+                } catch (UnusableException ignored) {
                     // The marker belongs to a run that has never finished, so nothing depends on it.
                 }
             }
@@ -191,7 +191,7 @@ final class BackupRun extends Report {
                         previous.put(name, topic);
                     }
                 });
-            } catch (DamagedException e) {
+            } catch (UnusableException e) {
                 warnings.add(e.getMessage() + " This run has copied its topics from the start.");
             }
         }

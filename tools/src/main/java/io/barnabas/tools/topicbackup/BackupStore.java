@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
@@ -56,9 +57,9 @@ final class BackupStore implements Closeable {
      *
      * @param bases the ids of the runs whose objects it may refer to
      */
-    record Marker(String clusterId, Set<String> bases) {}
+    record Marker(@JsonProperty("clusterId") String clusterId, @JsonProperty("bases") Set<String> bases) {}
 
-    private record Index(List<SavedTopic> topics) {}
+    private record Index(@JsonProperty("topics") List<SavedTopic> topics) {}
 
     /** Receives batches that are valid until it drops them, and that it may change. */
     @FunctionalInterface
@@ -118,16 +119,16 @@ final class BackupStore implements Closeable {
         });
     }
 
-    /** Reads the summaries of the finished runs, the oldest first. It passes damaged ones to the handler, and leaves them out. */
-    List<Run> runs(Consumer<DamagedException> onDamage) throws IOException {
+    /** Reads the summaries of the finished runs, the oldest first. It passes unusable ones to the handler, and leaves them out. */
+    List<Run> runs(Consumer<UnusableException> onUnusable) throws IOException {
         List<Run> runs = new ArrayList<>();
         for (String id : finished()) {
             try {
                 runs.add(summary(id));
-            } catch (DamagedException e) {
+            } catch (UnusableException e) {
                 // A run that is gone now has been pruned since the listing.
                 if (finished().contains(id)) {
-                    onDamage.accept(e);
+                    onUnusable.accept(e);
                 }
             }
         }
@@ -140,6 +141,11 @@ final class BackupStore implements Closeable {
 
     Marker marker(String run) throws IOException {
         return read(markerKey(run), Marker.class);
+    }
+
+    /** @throws UnusableException if the marker or index with this key is missing, damaged or of a newer release */
+    void check(String key) throws IOException {
+        read(key, Void.class);
     }
 
     /** Reads the topics of a run, by name. */
@@ -186,7 +192,7 @@ final class BackupStore implements Closeable {
         try {
             return objects.get(key, 0, length);
         } catch (NoSuchFileException e) {
-            throw new DamagedException(nameOf(key), "it is missing");
+            throw new UnusableException(nameOf(key), "it is missing");
         }
     }
 
@@ -197,7 +203,7 @@ final class BackupStore implements Closeable {
     /**
      * Reads the batches of a chunk, without the records outside its range.
      *
-     * @throws DamagedException before the first batch, if the object is missing or has changed
+     * @throws UnusableException before the first batch, if the object is missing or has changed
      */
     void read(Chunk chunk, BatchConsumer consumer) throws IOException, InterruptedException {
         for (RecordBatch batch : new MemoryRecords(load(chunk)).batches()) {
@@ -216,11 +222,11 @@ final class BackupStore implements Closeable {
         byte[] stored = new byte[chunk.storedBytes()];
         try (InputStream in = open(chunk.key(), stored.length + 1L)) {
             if (in.readNBytes(stored, 0, stored.length) < stored.length || in.read() >= 0) {
-                throw new DamagedException(nameOf(chunk.key()), "its size is wrong");
+                throw new UnusableException(nameOf(chunk.key()), "its size is wrong");
             }
         }
         if (checksum(stored) != chunk.checksum()) {
-            throw new DamagedException(nameOf(chunk.key()), "its checksum is wrong");
+            throw new UnusableException(nameOf(chunk.key()), "its checksum is wrong");
         }
         byte[] batches = new byte[chunk.objectBytes()];
         try (InputStream in = Zstd.decompress(ByteBuffer.wrap(stored))) {

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
@@ -17,16 +18,16 @@ import java.util.function.LongUnaryOperator;
  * @param checksum the CRC-32C of the object
  */
 record Chunk(
-        String run,
-        long number,
-        long from,
-        long to,
-        long records,
-        long bytes,
-        long maxTimestamp,
-        int objectBytes,
-        int storedBytes,
-        long checksum) {
+        @JsonProperty("run") String run,
+        @JsonProperty("number") long number,
+        @JsonProperty("from") long from,
+        @JsonProperty("to") long to,
+        @JsonProperty("records") long records,
+        @JsonProperty("bytes") long bytes,
+        @JsonProperty("maxTimestamp") long maxTimestamp,
+        @JsonProperty("objectBytes") int objectBytes,
+        @JsonProperty("storedBytes") int storedBytes,
+        @JsonProperty("checksum") long checksum) {
     String key() {
         return BackupStore.DATA + run + "/" + number + ".log.zst";
     }

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -43,11 +44,11 @@ import java.util.stream.Stream;
  * @param replicas the brokers of each partition, by topic, the preferred leader first
  */
 record ClusterPlan(
-        String clusterId,
-        long createdMs,
-        SortedSet<Integer> brokers,
-        List<SavedTopic> topics,
-        Map<String, Map<Integer, List<Integer>>> replicas) {
+        @JsonProperty("clusterId") String clusterId,
+        @JsonProperty("createdMs") long createdMs,
+        @JsonProperty("brokers") SortedSet<Integer> brokers,
+        @JsonProperty("topics") List<SavedTopic> topics,
+        @JsonProperty("replicas") Map<String, Map<Integer, List<Integer>>> replicas) {
     /** The defaults of offsets.topic.num.partitions and offsets.topic.replication.factor. Brokers take an existing topic as it is. */
     private static final int GROUP_PARTITIONS = 50;
 

@@ -1,9 +1,13 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.common.NewerFormatException;
+import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.tools.StoredForm;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,7 +22,14 @@ final class GzipJson {
     private static final int VERSION = 1;
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
-            .disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+            .disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)
+            .registerModule(StoredForm.of(
+                    EpochEntry.class,
+                    Epoch.class,
+                    entry -> new Epoch(entry.epoch(), entry.startOffset()),
+                    stored -> new EpochEntry(stored.epoch(), stored.startOffset())));
+
+    private record Epoch(@JsonProperty("epoch") int epoch, @JsonProperty("startOffset") long startOffset) {}
 
     private GzipJson() {}
 
@@ -32,13 +43,18 @@ final class GzipJson {
         return bytes.toByteArray();
     }
 
-    /** @throws DamagedException if the bytes are not those of {@link #encode} for this type */
+    /** @throws UnusableException if the bytes are not those of {@link #encode} for this type */
     static <T> T decode(String name, byte[] bytes, Class<T> type) {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes));
                 JsonParser parser = JSON.createParser(in)) {
             int version = parser.nextIntValue(0);
+            if (version > VERSION) {
+                // Only the checksum tells a newer version from a damaged digit.
+                in.transferTo(OutputStream.nullOutputStream());
+                throw new UnusableException(new NewerFormatException(name, version));
+            }
             if (version != VERSION) {
-                throw new DamagedException(name, "it does not have version " + VERSION + " of the format");
+                throw new UnusableException(name, "it does not have version " + VERSION + " of the format");
             }
             parser.nextToken();
             T value = JSON.readValue(parser, type);
@@ -46,9 +62,9 @@ final class GzipJson {
             in.transferTo(OutputStream.nullOutputStream());
             return value;
         } catch (JsonProcessingException e) {
-            throw new DamagedException(name, "it has unexpected content");
+            throw new UnusableException(name, "it has unexpected content");
         } catch (IOException e) {
-            throw new DamagedException(name, "it is cut off, or its checksum is wrong");
+            throw new UnusableException(name, "it is cut off, or its checksum is wrong");
         }
     }
 }

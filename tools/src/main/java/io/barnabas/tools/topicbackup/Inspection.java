@@ -89,17 +89,22 @@ final class Inspection extends Report {
                         .toList());
     }
 
-    /** Reads each object of these runs once. Returns whether all are intact. */
+    /** Reads each object of these runs once. Returns whether all are known to be intact. */
     boolean verify(Collection<String> runs, Transfer transfer) throws IOException, InterruptedException {
         SortedMap<String, String> damaged = new ConcurrentSkipListMap<>();
         Set<String> read = new HashSet<>();
+        List<String> newer = new ArrayList<>();
         List<String> affected = new ArrayList<>();
         for (String run : runs) {
             Collection<SavedTopic> topics = List.of();
             try {
                 store.summary(run);
                 topics = store.topics(run).values();
-            } catch (DamagedException e) {
+            } catch (UnusableException e) {
+                if (e.isNewer()) {
+                    newer.add(e.getMessage());
+                    continue;
+                }
                 damaged.put(run, e.getMessage());
                 affected.add(run + ": all topics");
             }
@@ -111,7 +116,7 @@ final class Inspection extends Report {
                 try {
                     transfer.count(chunk.bytes());
                     store.read(chunk, RecordBatch::ensureValid);
-                } catch (DamagedException e) {
+                } catch (UnusableException e) {
                     damaged.put(chunk.key(), e.getMessage());
                 }
             });
@@ -121,13 +126,15 @@ final class Inspection extends Report {
                 affected.add(run + ": " + String.join(", ", names));
             }
         }
-        out.println("Read " + Quantities.count(runs.size(), "run") + " with " + Quantities.count(read.size(), "object")
-                + " of records. " + (damaged.isEmpty() ? "All are intact." : "THE BACKUP IS DAMAGED."));
+        out.println("Read " + Quantities.count(runs.size() - newer.size(), "run") + " with "
+                + Quantities.count(read.size(), "object") + " of records. "
+                + (damaged.isEmpty() ? "All are intact." : "THE BACKUP IS DAMAGED."));
+        sentences("Runs that were not verified", newer);
         sentences("Damaged objects", List.copyOf(damaged.values()));
         sentences(
                 "Topics that cannot be restored from these runs. --backup --full makes a new copy of what the cluster still has",
                 affected);
-        return damaged.isEmpty();
+        return damaged.isEmpty() && newer.isEmpty();
     }
 
     private static Stream<Chunk> chunks(SavedTopic topic) {

@@ -64,6 +64,9 @@ final class Pruning extends Report {
         runs.forEach(run -> doomed.remove(run.id()));
         List<String> abandoned = List.copyOf(doomed);
         old.forEach(run -> doomed.add(run.id()));
+        for (String id : doomed) {
+            throwIfNewer(id);
+        }
         // This also finds a damaged index before anything is deleted.
         Map<String, Long> planned = new HashMap<>(garbage);
         spareNeeded(planned, doomed);
@@ -141,15 +144,30 @@ final class Pruning extends Report {
                     topic.partitions().forEach(each -> each.chunks().forEach(chunk -> objects.remove(chunk.key())));
                 }
             }
-        } catch (DamagedException e) {
+        } catch (UnusableException e) {
             throw unknownNeeds(e);
         }
     }
 
-    private static TerseException unknownNeeds(DamagedException damage) {
+    /** Fails if a newer release has written a part of a run. This release cannot tell whether that run is still needed. */
+    private void throwIfNewer(String run) throws IOException {
+        for (String key : List.of(BackupStore.markerKey(run), BackupStore.indexKey(run))) {
+            try {
+                store.check(key);
+            } catch (UnusableException e) {
+                if (e.isNewer()) {
+                    throw unknownNeeds(e);
+                }
+            }
+        }
+    }
+
+    private static TerseException unknownNeeds(UnusableException unusable) {
         return new TerseException(
-                damage.getMessage() + " So it is unknown which objects that run needs, and no records were deleted.",
-                "to give that run up, delete its files in runs/ and started/ yourself.");
+                unusable.getMessage() + " So it is unknown which objects that run needs, and no records were deleted.",
+                unusable.isNewer()
+                        ? "run --prune with that release."
+                        : "to give that run up, delete its files in runs/ and started/ yourself.");
     }
 
     private void print(List<Run> runs, List<Run> old, List<String> abandoned) {

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -19,16 +20,16 @@ import java.util.SortedMap;
  * @param addedBytes the size of the objects with records that this run wrote
  */
 record Run(
-        String id,
-        String clusterId,
-        long startedMs,
-        long endedMs,
-        String schemasTopic,
-        SortedMap<String, Topic> topics,
-        SortedMap<String, String> skipped,
-        Map<String, Long> erasures,
-        boolean hasAllGroups,
-        long addedBytes) {
+        @JsonProperty("id") String id,
+        @JsonProperty("clusterId") String clusterId,
+        @JsonProperty("startedMs") long startedMs,
+        @JsonProperty("endedMs") long endedMs,
+        @JsonProperty("schemasTopic") String schemasTopic,
+        @JsonProperty("topics") SortedMap<String, Topic> topics,
+        @JsonProperty("skipped") SortedMap<String, String> skipped,
+        @JsonProperty("erasures") Map<String, Long> erasures,
+        @JsonProperty("hasAllGroups") boolean hasAllGroups,
+        @JsonProperty("addedBytes") long addedBytes) {
     /** The reason in {@link #skipped} for an encrypted topic. A restore looks for it, so it is a part of the format. */
     static final String ENCRYPTED = "It is encrypted, and a backup is not. --allow-unencrypted saves it anyway.";
 
@@ -42,7 +43,12 @@ record Run(
      * @param erasedMs the end of the topic's last erasure before it was copied, or 0
      * @param accidents those of all runs so far, because the run that noticed one may be pruned
      */
-    record Topic(int partitions, long records, long bytes, long erasedMs, List<Accident> accidents) {}
+    record Topic(
+            @JsonProperty("partitions") int partitions,
+            @JsonProperty("records") long records,
+            @JsonProperty("bytes") long bytes,
+            @JsonProperty("erasedMs") long erasedMs,
+            @JsonProperty("accidents") List<Accident> accidents) {}
 
     /**
      * An event after which a topic lacked records that an earlier run has.
@@ -50,7 +56,7 @@ record Run(
      * @param lastRunBefore the id of that run
      * @param what a predicate, such as "was truncated"
      */
-    record Accident(String lastRunBefore, String what) {}
+    record Accident(@JsonProperty("lastRunBefore") String lastRunBefore, @JsonProperty("what") String what) {}
 
     static long sequence(String id) {
         return Long.parseLong(id.substring(0, id.indexOf('-')));

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +14,14 @@ import java.util.Map;
  * @param history tells a later run whether the log still continues this one
  * @param groups the committed offsets by group id
  */
-record SavedPartition(long start, long end, List<Chunk> chunks, History history, Map<String, Commit> groups) {
+record SavedPartition(
+        @JsonProperty("start") long start,
+        @JsonProperty("end") long end,
+        @JsonProperty("chunks") List<Chunk> chunks,
+        @JsonProperty("history") History history,
+        @JsonProperty("groups") Map<String, Commit> groups) {
     /** The committed offset of a group, without its leader epoch, which means nothing in a restored log. */
-    record Commit(long offset, String metadata) {}
+    record Commit(@JsonProperty("offset") long offset, @JsonProperty("metadata") String metadata) {}
 
     /**
      * The identity of a log's content up to an offset.
@@ -27,7 +33,11 @@ record SavedPartition(long start, long end, List<Chunk> chunks, History history,
      * @param hasTransactions whether any batch belonged to a transaction
      */
     record History(
-            long position, long lastTimestamp, List<EpochEntry> epochs, int truncations, boolean hasTransactions) {
+            @JsonProperty("position") long position,
+            @JsonProperty("lastTimestamp") long lastTimestamp,
+            @JsonProperty("epochs") List<EpochEntry> epochs,
+            @JsonProperty("truncations") int truncations,
+            @JsonProperty("hasTransactions") boolean hasTransactions) {
         /** Returns the leader epoch of the last batch below an offset, or -1 if it is unknown. */
         int epochBefore(long offset) {
             return epochs.stream()

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.storage.log.LogConfigKeys;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +18,12 @@ import java.util.TreeSet;
  * @param partitions in the order of their numbers
  */
 record SavedTopic(
-        String name,
-        String id,
-        int replicationFactor,
-        Map<String, String> settings,
-        Set<String> chosen,
-        List<SavedPartition> partitions) {
+        @JsonProperty("name") String name,
+        @JsonProperty("id") String id,
+        @JsonProperty("replicationFactor") int replicationFactor,
+        @JsonProperty("settings") Map<String, String> settings,
+        @JsonProperty("chosen") Set<String> chosen,
+        @JsonProperty("partitions") List<SavedPartition> partitions) {
     /** The settings that decide what is deleted or which timestamps records get. They must not depend on another cluster's defaults. */
     private static final Set<String> ALWAYS_RESTORED = Set.of(
             LogConfigKeys.CLEANUP_POLICY,

@@ -147,8 +147,8 @@ public final class TopicBackupCommand extends AdminTool {
         Run chosen = options.run == null ? null : store.summary(chosenRun(store));
         List<Run> runs = store.runs(damage -> {
             if (chosen == null) {
-                // The damaged run may be the one that the operator means.
-                throw new TerseException(damage.getMessage(), "choose an intact run with --run.");
+                // The unusable run may be the one that the operator means.
+                throw new TerseException(damage.getMessage(), "choose another run with --run.");
             }
             err.println(damage.getMessage());
         });
@@ -165,7 +165,7 @@ public final class TopicBackupCommand extends AdminTool {
             if (options.execute) {
                 try {
                     restore.execute(settings, transfer);
-                } catch (IOException | ExecutionException | ApiException | DamagedException e) {
+                } catch (IOException | ExecutionException | ApiException | UnusableException e) {
                     err.println("The restore is unfinished. Keep the clients stopped. The same command continues it.");
                     throw e;
                 }

@@ -51,7 +51,7 @@ class BackupStoreTest {
                 for (byte[] damaged : List.of(changed, Arrays.copyOf(intact, position))) {
                     Files.write(file.getKey(), damaged);
                     assertThrows(
-                            DamagedException.class,
+                            UnusableException.class,
                             () -> backups.values(backups.store
                                     .topics(run.id())
                                     .get("orders")

@@ -102,7 +102,7 @@ class BrokerRestoreTest {
         Path object = folder.resolve(
                 plan.topics().get(0).partitions().get(0).chunks().get(0).key());
         Path away = Files.move(object, folder.resolve("away"));
-        assertThrows(DamagedException.class, () -> restore(plan));
+        assertThrows(UnusableException.class, () -> restore(plan));
         Files.move(away, object);
 
         assertThrows(TerseException.class, () -> restore(plan()));

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.tools.TerseException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +18,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PruningTest {
     @TempDir
@@ -115,6 +119,37 @@ class PruningTest {
 
         assertEquals(List.of(2, 1L), List.of(backups.store.finished().size(), objects()));
         assertFalse(verify());
+    }
+
+    private void writeNewer(String key) throws IOException {
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve(key)))) {
+            out.write("2\n{}".getBytes(UTF_8));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"runs/1-0000abcd", "data/1-0000abcd/index", "started/3-0000abcd"})
+    void shouldDeleteNothingBesideAnObjectOfANewerRelease(String name) throws Exception {
+        backups.run(100, log.write(1));
+        backups.last.clear();
+        backups.run(200, log);
+        writeNewer(name + ".json.gz");
+
+        TerseException refusal = assertThrows(TerseException.class, () -> prune(true, Long.MAX_VALUE));
+
+        assertTrue(refusal.getMessage().contains(name + ".json.gz has format version 2,"), refusal.getMessage());
+        assertEquals("run --prune with that release.", refusal.hint());
+        assertEquals(List.of(2, 2L), List.of(backups.store.finished().size(), objects()));
+    }
+
+    @Test
+    void shouldNotCallANewerRunDamaged() throws Exception {
+        writeNewer(BackupStore.summaryKey(backups.run(100, log.write(1)).id()));
+
+        assertFalse(verify());
+
+        String text = printed.toString(UTF_8);
+        assertTrue(text.contains("has format version 2,") && !text.contains("DAMAGED"), text);
     }
 
     @Test

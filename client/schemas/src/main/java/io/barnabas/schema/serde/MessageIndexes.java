@@ -1,5 +1,6 @@
 package io.barnabas.schema.serde;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.protobuf.ProtobufSchema;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param settings those such as {@code protobuf.message.0.1=shop.Order.Payment} decide if indexes can mean several messages
  */
-public record MessageIndexes(Map<String, String> settings) implements Serializable {
+public record MessageIndexes(@JsonProperty("settings") Map<String, String> settings) implements Serializable {
     private static final String PREFIX = "protobuf.message.";
 
     public MessageIndexes {

@@ -1,5 +1,6 @@
 package io.barnabas.sql.format;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.schema.serde.MessageIndexes;
 import java.io.Serializable;
 import java.util.List;
@@ -10,4 +11,6 @@ import java.util.List;
  * @param indexes its position in the table's schema
  * @param finder finds it, and the messages of the records
  */
-public record ProtobufMessage(List<Integer> indexes, MessageIndexes finder) implements Serializable {}
+public record ProtobufMessage(
+        @JsonProperty("indexes") List<Integer> indexes, @JsonProperty("finder") MessageIndexes finder)
+        implements Serializable {}

@@ -1,5 +1,6 @@
 package io.barnabas.sql.format;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
@@ -31,7 +32,12 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeDuplicator;
  * @param timeDigits the digits of a second in the column {@code ts}
  */
 public record TopicFormat(
-        Kind kind, RowType row, SchemaId schema, ProtobufMessage message, TimeForm time, int timeDigits)
+        @JsonProperty("kind") Kind kind,
+        @JsonProperty("row") RowType row,
+        @JsonProperty("schema") SchemaId schema,
+        @JsonProperty("message") ProtobufMessage message,
+        @JsonProperty("time") TimeForm time,
+        @JsonProperty("timeDigits") int timeDigits)
         implements Serializable {
     /** The field that holds the time of an event. */
     public static final String TIME_FIELD = "ts";

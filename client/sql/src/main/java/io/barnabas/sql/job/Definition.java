@@ -1,5 +1,6 @@
 package io.barnabas.sql.job;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -20,15 +21,18 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
 
 /**
- * The facts about an INSERT that must stay the same for its checkpoints to be valid. Later versions must read its file, which has the names
- * of these components and those of {@link TopicFormat}.
+ * The facts about an INSERT that must stay the same for its checkpoints to be valid. Later versions must read its file, so its field names
+ * and the constants of {@link TopicFormat} must stay.
  *
  * @param plan Flink's plan, which includes views and options, with the types of the columns and the time zone
  * @param formats the format of each topic, with null for an empty one. A later sample of the records could have other
  *     columns.
  * @param topicIds the id of each topic, by its name
  */
-record Definition(String plan, Map<String, TopicFormat> formats, Map<String, String> topicIds) {
+record Definition(
+        @JsonProperty("plan") String plan,
+        @JsonProperty("formats") Map<String, TopicFormat> formats,
+        @JsonProperty("topicIds") Map<String, String> topicIds) {
     private static final String FILE = "definition.json";
     private static final ObjectMapper JSON = new ObjectMapper()
             .registerModule(new SimpleModule()

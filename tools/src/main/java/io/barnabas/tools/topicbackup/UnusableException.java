@@ -1,0 +1,22 @@
+package io.barnabas.tools.topicbackup;
+
+import io.barnabas.common.NewerFormatException;
+import io.barnabas.tools.CommandFailure;
+
+/** Reports an object of a backup, or a plan, that is missing, has changed since it was written, or has a newer format. */
+final class UnusableException extends CommandFailure {
+    private static final long serialVersionUID = 1L;
+
+    UnusableException(String name, String reason) {
+        super(name + " cannot be used: " + reason + ".");
+    }
+
+    UnusableException(NewerFormatException cause) {
+        super(cause.getMessage(), null, cause);
+    }
+
+    /** Whether the object is intact, and a newer release can read it. */
+    boolean isNewer() {
+        return getCause() instanceof NewerFormatException;
+    }
+}
