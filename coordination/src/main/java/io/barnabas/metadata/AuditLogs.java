@@ -43,9 +43,7 @@ public final class AuditLogs {
     /** Adds a broker that lacks the API. */
     public void addUnsupported(int brokerId) {
         notAuditing.put(
-                brokerId,
-                "Broker " + brokerId
-                        + " does not audit the requests that it serves. It runs Apache Kafka.");
+                brokerId, "Broker " + brokerId + " does not audit the requests that it serves. It runs Apache Kafka.");
     }
 
     /** Adds a broker whose request has failed. */

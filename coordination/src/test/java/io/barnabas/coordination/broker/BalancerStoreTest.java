@@ -159,10 +159,12 @@ class BalancerStoreTest {
     }
 
     @Test
-    void shouldKnowThatOnlyARegisteredBrokerWithoutTheFeatureIgnoresDemotions() {
+    void shouldKnowThatOnlyARegisteredApacheBrokerIgnoresDemotions() {
         Term term = value(first.elect(null)).term();
+        value(store.multi(List.of(Write.createEphemeral(BrokerIdZNode.path(3), BrokerIdZNode.encode(broker(3))))));
 
-        assertEquals(true, value(term.ignoresDemotions(2)));
+        assertEquals(true, value(term.ignoresDemotions(3)));
+        assertEquals(false, value(term.ignoresDemotions(2)));
         assertEquals(false, value(term.ignoresDemotions(7)));
     }
 

@@ -165,6 +165,32 @@ class EncryptedLogTest {
         assertEquals(3, logs.records().size());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"00000000000000000000.log", TopicKeyFile.NAME, ErasureMark.NAME})
+    void shouldKeepALogOfflineAndUnchangedIfAFileIsOfANewerRelease(String name) throws IOException {
+        // Given: a segment that recovery reads
+        logs.append(3, "a");
+        Path file = logs.log().logSegments().get(0).logFile().resolveSibling(name);
+        logs.kill();
+        if (name.endsWith(".log")) {
+            byte[] bytes = Files.readAllBytes(file);
+            bytes[7] = 2;
+            Files.write(file, bytes);
+        } else {
+            Files.writeString(file, "2\nnew\n");
+        }
+        Map<Path, String> before = RewrittenLogs.files(file.getParent());
+
+        // When
+        logs.start();
+
+        // Then
+        assertEquals(
+                file + " has format version 2, which needs a newer release of Barnabas.",
+                logs.manager.loading().postponed().get(TP));
+        assertEquals(before, RewrittenLogs.files(file.getParent()));
+    }
+
     @Test
     void shouldRecoverFromATornHeaderAfterATruncationIntoAGap() throws IOException {
         // Given

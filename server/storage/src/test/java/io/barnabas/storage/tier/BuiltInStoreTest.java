@@ -209,6 +209,19 @@ class BuiltInStoreTest {
     }
 
     @Test
+    void shouldNotTakeANewerManifestForDamaged() throws IOException {
+        store.copy(segment, files);
+        Path object = root.resolve(key.indexes());
+        byte[] bytes = Files.readAllBytes(object);
+        bytes[7] = 2;
+        Files.write(object, bytes);
+
+        IOException error = assertThrows(IOException.class, () -> store.has(segment));
+
+        assertTrue(error.getMessage().contains("has format version 2,"), error.getMessage());
+    }
+
+    @Test
     void shouldReturnNoByteOfADamagedBlock() throws IOException {
         store.copy(segment, files);
         byte[] bytes = Files.readAllBytes(files.log());
