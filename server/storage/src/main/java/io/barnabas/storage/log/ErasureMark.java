@@ -1,13 +1,10 @@
 package io.barnabas.storage.log;
 
-import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.Uuid;
-import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.log.checkpoint.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -43,18 +40,6 @@ public record ErasureMark(long finished, Set<Uuid> further) {
         } catch (IllegalArgumentException e) {
             LOG.warn("Ignoring the damaged file {}: {}", directory.resolve(NAME), e.getMessage());
             return NONE;
-        }
-    }
-
-    /** Refuses the mark of a newer release. As a damaged one, it would make the log look outdated, and be replaced. */
-    static void throwIfNewer(Path directory) throws IOException {
-        Path file = directory.resolve(NAME);
-        String version = Objects.requireNonNullElse(new AtomicFile(file).read(), "")
-                .lines()
-                .findFirst()
-                .orElse("");
-        if (version.matches("[1-9]\\d{0,8}")) {
-            throw new KeyUnavailableException(new NewerFormatException(file, Long.parseLong(version)));
         }
     }
 

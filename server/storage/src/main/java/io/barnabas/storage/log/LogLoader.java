@@ -1,5 +1,6 @@
 package io.barnabas.storage.log;
 
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.FileBatchCursor;
@@ -8,6 +9,7 @@ import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
+import io.barnabas.storage.log.checkpoint.AtomicFile;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpointFile;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.log.epoch.LeaderEpochFileCache;
@@ -142,9 +144,8 @@ public final class LogLoader {
         confirmLogStart();
         topicId = new LogTopicId(tp, directory);
         names = LogFileNames.list(directory);
-        if (names.contains(ErasureMark.NAME)) {
-            ErasureMark.throwIfNewer(directory);
-        }
+        throwIfNewer(ErasureMark.NAME);
+        throwIfNewer(TierEpochs.NAME);
         KeyFiles keys = context.logDir().keys();
         // Nothing is changed before all keys are known to fit. With a wrong key, intact segments look damaged, and
         // recovery would cut them off.
@@ -344,9 +345,8 @@ public final class LogLoader {
             found.add(LogSegment.open(directory, baseOffset, LocalLog.segmentConfig(config, context), ofSegment));
         }
         if (key == null && config.encrypted()) {
-            if (names.contains(ErasureMark.NAME)) {
-                ErasureMark.throwIfNewer(directory);
-            }
+            throwIfNewer(ErasureMark.NAME);
+            throwIfNewer(TierEpochs.NAME);
             KeyFiles keys = context.logDir().keys();
             key = keys.ring().forNewLog(context.topicPartition().topic());
             keys.store(context.logDir(), directory, key);
@@ -375,6 +375,16 @@ public final class LogLoader {
         Set<Long> unindexed = new HashSet<>(baseOffsets);
         unindexed.removeAll(indexed);
         return unindexed;
+    }
+
+    /** Refuses a file whose first line has a version above 0. Its reader would take it for damaged, and replace it. */
+    private void throwIfNewer(String name) throws IOException {
+        Path file = directory.resolve(name);
+        String content = names.contains(name) ? new AtomicFile(file).read() : null;
+        String version = content == null ? "" : content.lines().findFirst().orElse("");
+        if (version.matches("[1-9]\\d{0,8}")) {
+            throw new KeyUnavailableException(new NewerFormatException(file, Long.parseLong(version)));
+        }
     }
 
     /** Reads the key of a segment's file. Returns null if the file is not encrypted. */

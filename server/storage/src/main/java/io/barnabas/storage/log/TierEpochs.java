@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TierEpochs {
     private static final Logger LOG = LoggerFactory.getLogger("kafka.log.UnifiedLog");
-    private static final String NAME = "tier-epoch-checkpoint";
+    static final String NAME = "tier-epoch-checkpoint";
     private static final int END = -1;
 
     private final LocalLog local;

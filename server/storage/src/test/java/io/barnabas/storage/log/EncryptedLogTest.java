@@ -166,7 +166,7 @@ class EncryptedLogTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"00000000000000000000.log", TopicKeyFile.NAME, ErasureMark.NAME})
+    @ValueSource(strings = {"00000000000000000000.log", TopicKeyFile.NAME, ErasureMark.NAME, TierEpochs.NAME})
     void shouldKeepALogOfflineAndUnchangedIfAFileIsOfANewerRelease(String name) throws IOException {
         // Given: a segment that recovery reads
         logs.append(3, "a");
