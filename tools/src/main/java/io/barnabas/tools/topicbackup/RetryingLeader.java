@@ -19,7 +19,10 @@ final class RetryingLeader implements Leader {
     /** The longest time that a fetch waits for records, for example for those in tiered storage. */
     static final int FETCH_WAIT_MS = 5_000;
 
-    /** Apache Kafka never sends a batch that is larger than the quota's whole window, and the waits for a quota have no time limit. */
+    /**
+     * Apache Kafka never sends a batch that is larger than the quota's whole window, and the waits for a quota have no
+     * time limit.
+     */
     private static final int MAX_THROTTLED_FETCHES = 100;
 
     private static final int FETCH_BYTES = 2 << 20;
@@ -32,7 +35,10 @@ final class RetryingLeader implements Leader {
     private int throttledFetches;
     private String lastFailure;
 
-    /** Whether the last append had no clear result. Its time limit then also covers the calls that find out, and its repetition. */
+    /**
+     * Whether the last append had no clear result. Its time limit then also covers the calls that find out, and its
+     * repetition.
+     */
     private boolean isAppending;
 
     private interface Request<T> {

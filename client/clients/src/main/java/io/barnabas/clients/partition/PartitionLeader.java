@@ -36,8 +36,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader of a partition, ready for one request. Each method sends its request once, and waits up to {@code timeoutMs}
- * for the response.
+ * The leader of a partition, ready for one request. Each method sends its request once, and waits up to
+ * {@code timeoutMs} for the response.
  *
  * <p>An error of the leader or of the connection is thrown as an {@link ApiException}, and makes the client update its
  * metadata. After a lost connection or a {@link TimeoutException}, the leader may have carried out the request.
