@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 public record Demotions(
         SortedSet<Integer> demoted, SortedSet<Integer> returning, SortedMap<TopicPartition, Integer> displaced) {
-    /** The feature that every broker publishes. Without it, the first release's balancer takes a controller for Apache's. */
+    /** Every broker publishes this feature, because the first release's balancer looks for it in the controller. */
     public static final String FEATURE = "demotion";
 
     /** The state of a cluster without maintenance. */

@@ -77,8 +77,8 @@ public record EligibleReplicas(
     }
 
     /**
-     * Returns the substitute for eligible replicas that a newer release has stored. Only the in-sync replicas of a current
-     * leader are known to be complete. Without a leader, all replicas have to report their logs.
+     * Returns the substitute for eligible replicas that a newer release has stored. Only the in-sync replicas of a
+     * current leader are known to be complete. Without a leader, all replicas have to report their logs.
      */
     public static EligibleReplicas unknown(PartitionImage partition) {
         List<Integer> replicas = partition.replicas();

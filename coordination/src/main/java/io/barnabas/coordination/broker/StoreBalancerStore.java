@@ -83,7 +83,7 @@ final class StoreBalancerStore implements BalancerStore {
                         : claim(removal, state));
     }
 
-    /** Reads the demotions before the claim, so that a broker that cannot read them leaves the balancer to the others. */
+    /** Reads the demotions before the claim, so that a broker that cannot read them does not become the leader. */
     private CompletableFuture<Election> claim(List<Write> removal, Optional<Node> stored) {
         return StoreFutures.optional(store.get(BalancerZNode.DEMOTIONS))
                 .thenCompose(demotions -> claim(removal, stored, demotions));

@@ -119,7 +119,7 @@ final class BackupStore implements Closeable {
         });
     }
 
-    /** Reads the summaries of the finished runs, the oldest first. It passes unusable ones to the handler, and leaves them out. */
+    /** Reads the summaries of the finished runs, the oldest first. Unusable ones go to the handler instead. */
     List<Run> runs(Consumer<UnusableException> onUnusable) throws IOException {
         List<Run> runs = new ArrayList<>();
         for (String id : finished()) {

@@ -149,7 +149,7 @@ final class Pruning extends Report {
         }
     }
 
-    /** Fails if a newer release has written a part of a run. This release cannot tell whether that run is still needed. */
+    /** Fails if a newer release has written a part of a run. That run may still be needed. */
     private void throwIfNewer(String run) throws IOException {
         for (String key : List.of(BackupStore.markerKey(run), BackupStore.indexKey(run))) {
             try {

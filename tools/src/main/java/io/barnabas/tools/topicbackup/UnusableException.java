@@ -3,7 +3,7 @@ package io.barnabas.tools.topicbackup;
 import io.barnabas.common.NewerFormatException;
 import io.barnabas.tools.CommandFailure;
 
-/** Reports an object of a backup, or a plan, that is missing, has changed since it was written, or has a newer format. */
+/** Reports an object of a backup, or a plan, that is missing, has changed, or has a newer format. */
 final class UnusableException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 

@@ -21,8 +21,8 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
 
 /**
- * The facts about an INSERT that must stay the same for its checkpoints to be valid. Later versions must read its file, so its field names
- * and the constants of {@link TopicFormat} must stay.
+ * The facts about an INSERT that must stay the same for its checkpoints to be valid. Later versions must read its
+ * file, so its field names and the names of the enum constants in {@link TopicFormat} must stay.
  *
  * @param plan Flink's plan, which includes views and options, with the types of the columns and the time zone
  * @param formats the format of each topic, with null for an empty one. A later sample of the records could have other

@@ -136,7 +136,8 @@ public final class LogLoader {
     /**
      * Cleans the directory up and finds the segments. It reads almost no data.
      *
-     * @throws KeyUnavailableException if the log's key is missing or wrong, or a file has a newer format; nothing has changed
+     * @throws KeyUnavailableException if the log's key is missing or wrong, or a file has a newer format;
+     *     nothing has changed
      */
     public void begin() throws IOException {
         TopicPartition tp = context.topicPartition();
