@@ -60,11 +60,13 @@ public final class DumpLogSegments extends Tool {
             return SUCCESS;
         }
         text.flush();
-        if (failure instanceof KeyUnavailableException) {
+        if (failure instanceof KeyUnavailableException unavailable) {
             err.println(failure.getMessage());
             hint(
-                    "give the master key with --key-file FILE, or the broker's settings with --broker-config FILE. A copy of a"
-                            + " segment needs the file " + TopicKeyFile.NAME + " of its partition next to it.");
+                    unavailable.isNewer()
+                            ? null
+                            : "give the master key with --key-file FILE, or the broker's settings with --broker-config FILE. A copy of a"
+                                    + " segment needs the file " + TopicKeyFile.NAME + " of its partition next to it.");
             return FAILURE;
         }
         Throwable shown = failure;

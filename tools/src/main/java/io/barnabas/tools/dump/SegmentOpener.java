@@ -1,6 +1,5 @@
 package io.barnabas.tools.dump;
 
-import io.barnabas.common.NewerFormatException;
 import io.barnabas.feature.encryption.KeyFile;
 import io.barnabas.feature.encryption.MasterKeys;
 import io.barnabas.server.config.KafkaConfig;
@@ -10,7 +9,6 @@ import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.encryption.SegmentKey;
 import io.barnabas.storage.encryption.TopicKey;
 import io.barnabas.storage.encryption.TopicKeyFile;
-import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -44,8 +42,8 @@ final class SegmentOpener {
         try {
             return SegmentKey.read(file, segment, null);
         } catch (KeyUnavailableException encrypted) {
-            if (encrypted.getCause() instanceof NewerFormatException) {
-                throw new TerseException(encrypted.getMessage());
+            if (encrypted.isNewer()) {
+                throw encrypted;
             }
             Path directory = segment.toAbsolutePath().getParent();
             if (!topicKeys.containsKey(directory)) {

@@ -1,5 +1,6 @@
 package io.barnabas.feature.restart;
 
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.concurrent.Futures;
@@ -281,7 +282,8 @@ final class RestartHandlers {
             Throwable cause = Futures.cause(thrown);
             if (cause instanceof IllegalArgumentException) {
                 // The brokers may still use the last valid data, so the check must not skip it.
-                throw Errors.INVALID_CONFIG.exception("ZooKeeper has invalid data. Repair it: " + cause.getMessage());
+                String advice = cause instanceof NewerFormatException ? "" : "ZooKeeper has invalid data. Repair it: ";
+                throw Errors.INVALID_CONFIG.exception(advice + cause.getMessage());
             }
             throw cause instanceof ApiException refusal ? refusal : unavailable(String.valueOf(cause.getMessage()));
         });

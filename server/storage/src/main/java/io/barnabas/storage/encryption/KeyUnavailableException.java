@@ -31,4 +31,10 @@ public final class KeyUnavailableException extends RuntimeException {
     public KeyUnavailableException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    /** Whether the file needs a newer release, so that no key would help. */
+    public boolean isNewer() {
+        return getCause() instanceof NewerFormatException
+                || (getCause() instanceof KeyUnavailableException inner && inner.isNewer());
+    }
 }
