@@ -8,7 +8,7 @@ import io.barnabas.common.SharedThread;
 import io.barnabas.common.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.server.replica.hosted.ValidationPool;
+import io.barnabas.server.replica.append.ValidationPool;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.server.threads.ThreadCounts;
 import java.util.List;

@@ -65,7 +65,7 @@ import io.barnabas.server.quota.StoredClientQuotas;
 import io.barnabas.server.replica.ReplicaManager;
 import io.barnabas.server.replica.ReplicaManagerConfig;
 import io.barnabas.server.replica.ReplicaPeers;
-import io.barnabas.server.replica.hosted.ValidationPool;
+import io.barnabas.server.replica.append.ValidationPool;
 import io.barnabas.server.replica.waiting.RequestTimer;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.storage.log.DiskState;

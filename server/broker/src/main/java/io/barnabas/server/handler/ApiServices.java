@@ -11,7 +11,7 @@ import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.metadata.MetadataWaits;
 import io.barnabas.server.replica.ReplicaManager;
-import io.barnabas.server.replica.hosted.TransactionVerifier;
+import io.barnabas.server.replica.append.TransactionVerifier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

@@ -20,16 +20,17 @@ import io.barnabas.metadata.MetadataDelta;
 import io.barnabas.partition.Offline;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.metadata.MetadataCache;
+import io.barnabas.server.replica.append.AppendQueue;
+import io.barnabas.server.replica.append.PartitionAppend;
+import io.barnabas.server.replica.append.ProduceOperation;
+import io.barnabas.server.replica.append.RefusedFirstBatches;
+import io.barnabas.server.replica.append.TransactionMarkerOperation;
 import io.barnabas.server.replica.hosted.HostedPartition;
-import io.barnabas.server.replica.hosted.PartitionAppend;
 import io.barnabas.server.replica.hosted.PartitionListener;
 import io.barnabas.server.replica.hosted.PartitionOwner;
 import io.barnabas.server.replica.hosted.PartitionRegistry;
 import io.barnabas.server.replica.hosted.PartitionWatch;
-import io.barnabas.server.replica.hosted.ProduceOperation;
 import io.barnabas.server.replica.hosted.ProducerMemory;
-import io.barnabas.server.replica.hosted.RefusedFirstBatches;
-import io.barnabas.server.replica.hosted.TransactionMarkerOperation;
 import io.barnabas.server.replica.logs.DiskQueries;
 import io.barnabas.server.replica.logs.LogDirMoves;
 import io.barnabas.server.replica.logs.PartitionLogs;
@@ -184,7 +185,7 @@ public final class ReplicaManager {
                 partitions.trafficOf(topic, traffic),
                 partitionListeners.get(topic),
                 producerMemory,
-                refusedFirstBatches);
+                target -> new AppendQueue(target, producerMemory, refusedFirstBatches));
         hosted.setFollowersServeConsumers(config.rackAwareReads());
         return hosted;
     }

@@ -20,7 +20,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.records.ListOffsetsHandler;
 import io.barnabas.server.handler.records.ProduceHandler;
-import io.barnabas.server.replica.hosted.DecompressionQueue;
+import io.barnabas.server.replica.append.DecompressionQueue;
 import io.barnabas.server.replica.hosted.PartitionOwner;
 import io.barnabas.server.replica.logs.DiskQueries;
 import io.barnabas.storage.log.DiskState;

@@ -24,7 +24,7 @@ import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.replica.hosted.TransactionVerifier;
+import io.barnabas.server.replica.append.TransactionVerifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

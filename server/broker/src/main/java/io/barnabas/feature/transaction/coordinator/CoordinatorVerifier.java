@@ -21,7 +21,7 @@ import io.barnabas.server.link.BatchingSender;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.BrokerLinks;
 import io.barnabas.server.metadata.MetadataCache;
-import io.barnabas.server.replica.hosted.TransactionVerifier;
+import io.barnabas.server.replica.append.TransactionVerifier;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -5,7 +5,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.coordinator.common.TransactionalProducer;
-import io.barnabas.server.replica.hosted.TransactionVerifier;
+import io.barnabas.server.replica.append.TransactionVerifier;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.producer.VerificationGuard;
 import java.util.List;

@@ -22,7 +22,7 @@ import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.replica.ReplicaManager;
-import io.barnabas.server.replica.hosted.DecompressionQueue;
+import io.barnabas.server.replica.append.DecompressionQueue;
 import io.barnabas.server.replica.logs.DiskQueries;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.OffsetQuery;

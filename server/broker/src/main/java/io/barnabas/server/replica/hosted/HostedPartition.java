@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +36,7 @@ public final class HostedPartition implements OwnedPartition {
     private final WaitList logEndWaits = new WaitList();
     private final WaitList visibleWaits = new WaitList();
     private final WaitList deleteWaits = new WaitList();
-    private final AppendQueue appends = new AppendQueue(this);
-    private final PendingVerifications verifications = new PendingVerifications(this);
-    private final PendingDuplicates duplicates = new PendingDuplicates(this);
-    private final List<AppendCheck> checks;
+    private final WaitingAppends appends;
     private final Map<Integer, FollowerFetch> waitingFollowerFetches = new ConcurrentHashMap<>(2);
     private long producerBytes;
     private boolean followersServeConsumers;
@@ -59,8 +57,8 @@ public final class HostedPartition implements OwnedPartition {
      * @param owner runs the partition's events
      * @param traffic counts its records, with those of the topic's other partitions
      * @param listener notified of roles and high watermarks
-     * @param producerMemory the first check of every append, because the later ones may remember its producer
-     * @param refusals shared by all partitions
+     * @param producerMemory counts the heap of its producer state
+     * @param appends makes its queue of appends, which must not use the partition before this constructor returns
      */
     public HostedPartition(
             Partition partition,
@@ -68,18 +66,13 @@ public final class HostedPartition implements OwnedPartition {
             TopicTraffic traffic,
             @Nullable PartitionListener listener,
             ProducerMemory producerMemory,
-            RefusedFirstBatches refusals) {
-        this.checks = List.of(
-                append -> append.checkProducerMemory(producerMemory, refusals),
-                refusals,
-                new PendingDecompression(this),
-                new PendingSchemas(this),
-                verifications);
+            Function<HostedPartition, WaitingAppends> appends) {
         this.producerMemory = producerMemory;
         this.traffic = traffic;
         this.partition = partition;
         this.owner = owner;
         this.listener = listener;
+        this.appends = appends.apply(this);
         partition.setOwnerCheck(owner::isCurrent);
     }
 
@@ -112,11 +105,7 @@ public final class HostedPartition implements OwnedPartition {
 
     public void setDiskState(DiskState state) {
         diskState = state;
-        if (state == DiskState.HANGING) {
-            appends.refuseWaiting();
-        } else if (state == DiskState.STALLED) {
-            appends.onStall();
-        }
+        appends.onDiskState(state);
     }
 
     /** Refuses clients from now on, even if an event of the owner waits for the disk. Returns false if it did so already. */
@@ -153,7 +142,7 @@ public final class HostedPartition implements OwnedPartition {
     }
 
     /** acks=all requests waiting for the high watermark. */
-    WaitList produceWaits() {
+    public WaitList produceWaits() {
         return produceWaits;
     }
 
@@ -162,21 +151,8 @@ public final class HostedPartition implements OwnedPartition {
         return isolation == FetchIsolation.LOG_END ? logEndWaits : visibleWaits;
     }
 
-    /** The queue of the producers' appends. */
-    public AppendQueue appends() {
+    public WaitingAppends appends() {
         return appends;
-    }
-
-    /** The checks that an append must pass, in this order. */
-    List<AppendCheck> checks() {
-        assert owner.isCurrent();
-        return checks;
-    }
-
-    /** Refused batches that may be in the log already. */
-    PendingDuplicates duplicates() {
-        assert owner.isCurrent();
-        return duplicates;
     }
 
     /** The positions of followers that wait for an event of the partition's owner, by broker id. Thread-safe. */
@@ -233,7 +209,7 @@ public final class HostedPartition implements OwnedPartition {
     }
 
     /** Reports the growth of the producer state after appends. */
-    void countProducers() {
+    public void countProducers() {
         assert owner.isCurrent();
         PartitionLog log = partition.log();
         long before = producerBytes;
@@ -258,7 +234,7 @@ public final class HostedPartition implements OwnedPartition {
     }
 
     /** Wakes the waiting fetches of followers after the log has grown. */
-    void onLogEnd() {
+    public void onLogEnd() {
         assert owner.isCurrent();
         logEndWaits.onChange();
     }
@@ -286,7 +262,7 @@ public final class HostedPartition implements OwnedPartition {
     /** Reports a change of the role or its state. */
     public void notifyRole() {
         assert owner.isCurrent();
-        verifications.onRoleChange();
+        appends.onRoleChange();
         if (listener == null) {
             return;
         }
@@ -340,7 +316,7 @@ public final class HostedPartition implements OwnedPartition {
     }
 
     /** Notifies the listener of an appended marker that ends before {@code endOffset}, before the watermark moves on. */
-    void onTransactionMarker(long producerId, short producerEpoch, boolean committed, long endOffset) {
+    public void onTransactionMarker(long producerId, short producerEpoch, boolean committed, long endOffset) {
         assert owner.isCurrent();
         if (listener != null) {
             listener.onTransactionMarker(this, producerId, producerEpoch, committed, endOffset);

@@ -73,7 +73,7 @@ public final class PartitionOwner {
     }
 
     /** Monotonic time. */
-    long nanoseconds() {
+    public long nanoseconds() {
         return clockNs.getAsLong();
     }
 

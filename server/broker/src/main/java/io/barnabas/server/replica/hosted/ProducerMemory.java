@@ -34,7 +34,7 @@ public final class ProducerMemory {
     /** How long a refusal is reported as a problem. */
     private static final long PROBLEM_MS = TimeUnit.MINUTES.toMillis(10);
 
-    static final String CURE = "Reuse producers, lower producer.id.expiration.ms, or give the brokers more heap";
+    public static final String CURE = "Reuse producers, lower producer.id.expiration.ms, or give the brokers more heap";
     private static final Logger LOG = LoggerFactory.getLogger(ProducerMemory.class);
 
     private final HeapShare heap;
@@ -121,7 +121,7 @@ public final class ProducerMemory {
     }
 
     /** Whether batches with a producer id need {@link #admit}. It costs one volatile read. */
-    boolean isTight() {
+    public boolean isTight() {
         return isTight;
     }
 
@@ -130,7 +130,7 @@ public final class ProducerMemory {
      *
      * @param knownBatches how many batches of this producer the log counts already; -1 if it does not know the producer
      */
-    boolean admit(Object user, int knownBatches) {
+    public boolean admit(Object user, int knownBatches) {
         return knownBatches == ProducerStateEntry.NUM_BATCHES_TO_RETAIN || admitGrowth(user, knownBatches >= 0);
     }
 

@@ -25,7 +25,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.TestBroker;
-import io.barnabas.server.replica.hosted.TransactionVerifier;
+import io.barnabas.server.replica.append.TransactionVerifier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

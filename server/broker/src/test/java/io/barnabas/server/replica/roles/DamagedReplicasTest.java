@@ -20,10 +20,11 @@ import io.barnabas.partition.LeaderAndIsrState;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.replica.FakePeers;
+import io.barnabas.server.replica.append.AppendQueue;
+import io.barnabas.server.replica.append.RefusedFirstBatches;
 import io.barnabas.server.replica.hosted.HostedPartition;
 import io.barnabas.server.replica.hosted.PartitionOwner;
 import io.barnabas.server.replica.hosted.ProducerMemory;
-import io.barnabas.server.replica.hosted.RefusedFirstBatches;
 import io.barnabas.server.replica.logs.LogManagerLogs;
 import io.barnabas.server.replica.logs.PartitionLogs;
 import io.barnabas.server.replica.logs.TopicOverrides;
@@ -122,13 +123,14 @@ class DamagedReplicasTest implements DamagedReplicas.Others {
 
     private PartitionLog sendState(int leader, Integer... isr) {
         Partition partition = new Partition(TP, 0, 1, () -> 0, broker -> true);
+        ProducerMemory memory = new ProducerMemory(HeapShare.fixed(0), () -> 0, () -> 0, new Metrics());
         HostedPartition hosted = new HostedPartition(
                 partition,
                 new PartitionOwner(Runnable::run, () -> 0, partition::log),
                 null,
                 null,
-                new ProducerMemory(HeapShare.fixed(0), () -> 0, () -> 0, new Metrics()),
-                new RefusedFirstBatches(() -> 0));
+                memory,
+                target -> new AppendQueue(target, memory, new RefusedFirstBatches(() -> 0)));
         LeaderAndIsrState role = new LeaderAndIsrState(1, leader, 1, 1, List.of(isr), List.of(0, 1));
         return damaged.logFor(hosted, Uuid.ZERO_UUID, role, manager.getLog(TP).orElseThrow());
     }

@@ -20,11 +20,12 @@ import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.FakePeers;
 import io.barnabas.server.replica.ReplicaFixture;
+import io.barnabas.server.replica.append.AppendQueue;
+import io.barnabas.server.replica.append.RefusedFirstBatches;
 import io.barnabas.server.replica.hosted.HostedPartition;
 import io.barnabas.server.replica.hosted.PartitionOwner;
 import io.barnabas.server.replica.hosted.PartitionRegistry;
 import io.barnabas.server.replica.hosted.ProducerMemory;
-import io.barnabas.server.replica.hosted.RefusedFirstBatches;
 import io.barnabas.server.replica.logs.LogManagerLogs;
 import io.barnabas.server.replica.logs.LogMove;
 import io.barnabas.server.replica.logs.PartitionLogs;
@@ -61,6 +62,7 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
     @TempDir
     Path root;
 
+    private final ProducerMemory memory = new ProducerMemory(HeapShare.fixed(0), () -> 0, () -> 0, new Metrics());
     private final FakePeers peers = new FakePeers();
     private LogManager manager;
     private PartitionLogs logs;
@@ -137,8 +139,8 @@ class WithheldReplicasTest implements DamagedReplicas.Others, LoadHook {
                         owner,
                         registry.trafficOf(tp.topic(), new BrokerTraffic(new Metrics())),
                         null,
-                        new ProducerMemory(HeapShare.fixed(0), () -> 0, () -> 0, new Metrics()),
-                        new RefusedFirstBatches(() -> 0)));
+                        memory,
+                        target -> new AppendQueue(target, memory, new RefusedFirstBatches(() -> 0))));
     }
 
     @AfterEach

@@ -1,10 +1,10 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import io.barnabas.common.protocol.ApiException;
 
 /**
  * A check that an append must pass before it reaches the log, and that may have to ask another service. {@link
- * HostedPartition#checks} has their order.
+ * AppendQueue#checks} has their order.
  *
  * <p>Other batches may be written between the check and the append. So the log must check again whatever depends on its
  * state.

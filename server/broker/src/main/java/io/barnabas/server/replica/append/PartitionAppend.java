@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import static java.util.Objects.requireNonNull;
 
@@ -9,6 +9,8 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Partition;
+import io.barnabas.server.replica.hosted.HostedPartition;
+import io.barnabas.server.replica.hosted.ProducerMemory;
 import io.barnabas.server.replica.traffic.ProduceErrors;
 import io.barnabas.server.replica.traffic.TrafficMetric;
 import io.barnabas.storage.log.AppendContext;
@@ -36,7 +38,7 @@ public final class PartitionAppend {
     private final ProduceOperation operation;
     private @Nullable MemoryRecords records;
     private boolean isCompressed;
-    private PendingDecompression.@Nullable Decompressed decompressed;
+    private @Nullable Decompressed decompressed;
     /** Releases the heap counted for copies; null unless the append has waited with copies. */
     private @Nullable Runnable releaseHeap;
 
@@ -163,14 +165,15 @@ public final class PartitionAppend {
     }
 
     /** The result of decompression; null unless the records need a codec, and have been read. */
-    PendingDecompression.@Nullable Decompressed decompressed() {
+    @Nullable
+    Decompressed decompressed() {
         return decompressed;
     }
 
-    void decompressed(PendingDecompression.@Nullable Decompressed result) {
+    void decompressed(@Nullable Decompressed result) {
         // At once, because many batches are validated before the first of them is answered.
         decompressed = result != null && result.failure() instanceof ApiException refusal
-                ? new PendingDecompression.Decompressed(result.schemas(), null, operation.withFewRecordErrors(refusal))
+                ? new Decompressed(result.schemas(), null, operation.withFewRecordErrors(refusal))
                 : result;
     }
 
@@ -192,7 +195,7 @@ public final class PartitionAppend {
         hosted = target;
         if (target.isHanging()) {
             refuseForHang();
-        } else if (!target.appends().add(this, operation.turnEnd())) {
+        } else if (!AppendQueue.of(target).add(this, operation.turnEnd())) {
             refuse(Errors.REQUEST_TIMED_OUT, "Too many requests wait for partition " + topic + "-" + partition);
             operation.onAppended();
         }
@@ -254,7 +257,7 @@ public final class PartitionAppend {
      * @return true if the caller must append the records; false if a check has kept or rejected them
      */
     boolean runChecks() {
-        List<AppendCheck> checks = hosted().checks();
+        List<AppendCheck> checks = AppendQueue.of(hosted()).checks();
         while (nextCheck < checks.size()) {
             if (!apply(run(checks.get(nextCheck++)))) {
                 return false;
@@ -425,7 +428,7 @@ public final class PartitionAppend {
             info = batch.infoOrThrow();
         } catch (ForgottenBatchException e) {
             dropCopies();
-            hosted().duplicates().add(this, e, epoch);
+            AppendQueue.of(hosted()).duplicates().add(this, e, epoch);
             return;
         } catch (ApiException e) {
             error = e.error();

@@ -1,10 +1,11 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.partition.Partition;
+import io.barnabas.server.replica.hosted.HostedPartition;
 import io.barnabas.storage.log.LogAppendInfo;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.producer.ForgottenBatchException;

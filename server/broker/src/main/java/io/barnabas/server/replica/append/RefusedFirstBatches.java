@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.metadata.TopicNames;

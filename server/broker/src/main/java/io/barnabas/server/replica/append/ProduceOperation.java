@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import static java.util.Objects.requireNonNull;
 
@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.partition.Partition;
+import io.barnabas.server.replica.hosted.HostedPartition;
 import io.barnabas.server.replica.waiting.DelayedOperation;
 import io.barnabas.server.replica.waiting.RequestTimer;
 import io.barnabas.server.replica.waiting.WaitCounter;

@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,7 +11,7 @@ import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.server.replica.ReplicaFixture;
-import io.barnabas.server.replica.hosted.TransactionMarkerOperation.Marker;
+import io.barnabas.server.replica.append.TransactionMarkerOperation.Marker;
 import io.barnabas.storage.log.AppendContext;
 import java.util.List;
 import java.util.Map;

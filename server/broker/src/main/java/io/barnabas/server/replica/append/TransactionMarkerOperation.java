@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.ControlRecordType;
@@ -6,6 +6,7 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.partition.Partition;
+import io.barnabas.server.replica.hosted.HostedPartition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.log.LogAppendInfo;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.RecordBatch;
@@ -79,7 +79,7 @@ public final class ValidationPool {
     private void validateWithinLimits(ProduceOperation operation) {
         for (PartitionAppend append : operation.appends()) {
             PartitionLog log = logOf(append);
-            if (log != null && costNs(append, log) > 0 && !PendingDecompression.decompressAhead(append, log)) {
+            if (log != null && costNs(append, log) > 0 && !BatchDecompression.aheadOfPartition(append, log)) {
                 return;
             }
         }

@@ -1,5 +1,10 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
+import io.barnabas.server.replica.hosted.HostedPartition;
+import io.barnabas.server.replica.hosted.PartitionOwner;
+import io.barnabas.server.replica.hosted.ProducerMemory;
+import io.barnabas.server.replica.hosted.WaitingAppends;
+import io.barnabas.storage.log.DiskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -13,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * appended together, because a few large writes cost half as much as many small ones. Under light load each request is
  * appended alone.
  */
-public final class AppendQueue implements Runnable {
+public final class AppendQueue implements WaitingAppends, Runnable {
     /** The number of waiting appends from which markers are refused, and producers need room as on a stalled disk. */
     private static final int MAX_WAITING = PartitionOwner.MAX_WAITING_EVENTS;
 
@@ -26,11 +31,43 @@ public final class AppendQueue implements Runnable {
     private static final int LARGE_BYTES = 64 * 1024;
 
     private final HostedPartition hosted;
+    private final List<AppendCheck> checks;
+    private final PendingVerifications verifications;
+    private final PendingDuplicates duplicates;
     private final Queue<PartitionAppend> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
 
-    AppendQueue(HostedPartition hosted) {
+    /**
+     * @param producerMemory the first check of every append, because the later ones may remember its producer
+     * @param refusals shared by all partitions
+     */
+    public AppendQueue(HostedPartition hosted, ProducerMemory producerMemory, RefusedFirstBatches refusals) {
         this.hosted = hosted;
+        this.verifications = new PendingVerifications(hosted);
+        this.duplicates = new PendingDuplicates(hosted);
+        this.checks = List.of(
+                append -> append.checkProducerMemory(producerMemory, refusals),
+                refusals,
+                new PendingDecompression(hosted),
+                new PendingSchemas(hosted),
+                verifications);
+    }
+
+    /** The queue with which the partition was made. */
+    static AppendQueue of(HostedPartition hosted) {
+        return (AppendQueue) hosted.appends();
+    }
+
+    /** The checks that an append must pass, in this order. */
+    List<AppendCheck> checks() {
+        assert hosted.owner().isCurrent();
+        return checks;
+    }
+
+    /** Refused batches that may be in the log already. */
+    PendingDuplicates duplicates() {
+        assert hosted.owner().isCurrent();
+        return duplicates;
     }
 
     /**
@@ -58,20 +95,30 @@ public final class AppendQueue implements Runnable {
         return true;
     }
 
-    /** Frees the request memory that the waiting appends share with other requests, as far as they find other room. Thread-safe. */
-    void onStall() {
-        waiting.forEach(PartitionAppend::tryWaitForDisk);
+    @Override
+    public void onDiskState(DiskState state) {
+        if (state == DiskState.HANGING) {
+            refuseWaiting();
+        } else if (state == DiskState.STALLED) {
+            // Frees the request memory that they share with other requests, as far as they find other room.
+            waiting.forEach(PartitionAppend::tryWaitForDisk);
+        }
+    }
+
+    @Override
+    public void onRoleChange() {
+        verifications.onRoleChange();
     }
 
     /** Refuses the appends that wait, so that their requests release their memory. Thread-safe. */
-    void refuseWaiting() {
+    private void refuseWaiting() {
         for (PartitionAppend append = waiting.poll(); append != null; append = waiting.poll()) {
             size.decrementAndGet();
             append.refuseForHang();
         }
     }
 
-    /** Runs the appends that wait for the end of an event loop's iteration. Call it if that loop may be blocked. */
+    @Override
     public void flush() {
         if (size.get() > 0) {
             hosted.executeAlways(this);

@@ -1,8 +1,9 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.common.record.compression.DecompressionBudget;
+import io.barnabas.server.replica.hosted.HostedPartition;
 import io.barnabas.storage.log.PartitionLog;
 import io.barnabas.storage.validation.RecordSchemas;
 import io.barnabas.storage.validation.RecordValidationException;

@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.record.compression.DecompressionBudget;

@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

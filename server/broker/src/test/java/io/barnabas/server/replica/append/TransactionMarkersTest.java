@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,7 +8,9 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.server.replica.ReplicaFixture;
-import io.barnabas.server.replica.hosted.TransactionMarkerOperation.Marker;
+import io.barnabas.server.replica.append.TransactionMarkerOperation.Marker;
+import io.barnabas.server.replica.hosted.OwnedPartition;
+import io.barnabas.server.replica.hosted.PartitionListener;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

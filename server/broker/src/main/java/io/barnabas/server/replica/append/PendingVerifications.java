@@ -1,4 +1,4 @@
-package io.barnabas.server.replica.hosted;
+package io.barnabas.server.replica.append;
 
 import static java.util.Objects.requireNonNull;
 
@@ -8,6 +8,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Partition;
+import io.barnabas.server.replica.hosted.HostedPartition;
 import io.barnabas.storage.log.AppendContext;
 import io.barnabas.storage.producer.VerificationGuard;
 import io.barnabas.storage.validation.AppendOrigin;
