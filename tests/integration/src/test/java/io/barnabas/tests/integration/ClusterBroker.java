@@ -35,6 +35,7 @@ public final class ClusterBroker {
 
     private Product product;
     private Map<String, String> environment = Map.of();
+    private Path installation = Installation.HOME;
     private String apacheRelease = ApacheKafka.RELEASE;
 
     ClusterBroker(Path work, int id, Place place, ZooKeeperEnsemble zooKeeper, List<String> settings) {
@@ -75,6 +76,11 @@ public final class ClusterBroker {
 
     void setApacheRelease(String release) {
         apacheRelease = release;
+    }
+
+    /** Sets the build of Barnabas for later starts. */
+    public void setInstallation(Path home) {
+        installation = home;
     }
 
     /** Sets further variables for later starts. */
@@ -131,6 +137,7 @@ public final class ClusterBroker {
         // Log to the console, like Apache's broker here, so that each process has one transcript.
         Path log4j = ApacheKafka.log4j(work, "broker-" + id);
         return Installation.start(
+                installation,
                 work,
                 prefix(),
                 Map.of(

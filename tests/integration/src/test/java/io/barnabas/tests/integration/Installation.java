@@ -51,10 +51,22 @@ public final class Installation {
     /** @param prefix the words before the command, for example to enter a network namespace */
     public static RunningProcess start(
             Path work, List<String> prefix, Map<String, String> environment, String script, String... arguments) {
+        return start(HOME, work, prefix, environment, script, arguments);
+    }
+
+    /** @param home this checkout, or the installation of another release */
+    public static RunningProcess start(
+            Path home,
+            Path work,
+            List<String> prefix,
+            Map<String, String> environment,
+            String script,
+            String... arguments) {
         Map<String, String> all = new HashMap<>(environment);
         all.putIfAbsent("LOG_DIR", work.resolve("logs").toString());
         List<String> command = new ArrayList<>(prefix);
-        command.addAll(script(script, arguments));
+        command.add(home.resolve("bin").resolve(script).toString());
+        command.addAll(List.of(arguments));
         return RunningProcess.start(script, work, all, command);
     }
 
