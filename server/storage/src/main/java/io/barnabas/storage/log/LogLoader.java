@@ -346,8 +346,6 @@ public final class LogLoader {
             found.add(LogSegment.open(directory, baseOffset, LocalLog.segmentConfig(config, context), ofSegment));
         }
         if (key == null && config.encrypted()) {
-            throwIfNewer(ErasureMark.NAME);
-            throwIfNewer(TierEpochs.NAME);
             KeyFiles keys = context.logDir().keys();
             key = keys.ring().forNewLog(context.topicPartition().topic());
             keys.store(context.logDir(), directory, key);
