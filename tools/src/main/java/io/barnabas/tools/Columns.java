@@ -1,7 +1,7 @@
 package io.barnabas.tools;
 
 import io.barnabas.cli.StandardStream;
-import io.barnabas.common.LogText;
+import io.barnabas.common.logging.LogText;
 
 /** Lays words out in columns without the formatter of the JDK, whose loading costs more than a short command's work. */
 public final class Columns {

@@ -1,6 +1,6 @@
 package io.barnabas.tools;
 
-import io.barnabas.common.Sleep;
+import io.barnabas.common.concurrent.Sleep;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
 

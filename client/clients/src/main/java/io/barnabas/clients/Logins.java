@@ -1,7 +1,7 @@
 package io.barnabas.clients;
 
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Durations;
+import io.barnabas.common.concurrent.DaemonThreads;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;

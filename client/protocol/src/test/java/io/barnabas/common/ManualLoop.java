@@ -1,5 +1,6 @@
 package io.barnabas.common;
 
+import io.barnabas.common.concurrent.ThreadRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;

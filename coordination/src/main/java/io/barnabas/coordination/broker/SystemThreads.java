@@ -1,6 +1,6 @@
 package io.barnabas.coordination.broker;
 
-import io.barnabas.common.GuardedScheduler;
+import io.barnabas.common.concurrent.GuardedScheduler;
 import io.barnabas.coordination.CoordinationThreads;
 import java.util.concurrent.ScheduledExecutorService;
 

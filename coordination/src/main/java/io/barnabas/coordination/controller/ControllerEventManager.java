@@ -1,8 +1,8 @@
 package io.barnabas.coordination.controller;
 
 import io.barnabas.common.Failures;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.concurrent.ThreadRules;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;

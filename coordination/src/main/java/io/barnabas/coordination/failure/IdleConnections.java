@@ -3,7 +3,7 @@ package io.barnabas.coordination.failure;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.concurrent.DaemonThreads;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.metadata.EndPoint;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.barnabas.coordination.failure;
 
-import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.concurrent.DaemonThreads;
 import io.barnabas.coordination.BrokerProbe;
 import io.barnabas.coordination.BrokerProbe.Finding;
 import io.barnabas.metadata.EndPoint;

@@ -1,8 +1,8 @@
 package io.barnabas.coordination.zookeeper;
 
-import io.barnabas.common.LogText;
 import io.barnabas.common.StartReport;
 import io.barnabas.common.TextFiles;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.common.network.Loopback;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,8 +3,8 @@ package io.barnabas.coordination.zookeeper;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.store.MetadataStore;

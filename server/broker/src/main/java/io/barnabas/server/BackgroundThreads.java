@@ -1,11 +1,11 @@
 package io.barnabas.server;
 
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
-import io.barnabas.common.GuardedScheduler;
-import io.barnabas.common.MeasuredPool;
-import io.barnabas.common.SharedThread;
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.GuardedScheduler;
+import io.barnabas.common.concurrent.MeasuredPool;
+import io.barnabas.common.concurrent.SharedThread;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.replica.append.ValidationPool;

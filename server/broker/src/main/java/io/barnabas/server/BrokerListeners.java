@@ -1,8 +1,8 @@
 package io.barnabas.server;
 
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.DaemonThreads;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.PluginAdapters;
 import io.barnabas.common.security.scram.ScramServer.Account;

@@ -2,11 +2,11 @@ package io.barnabas.server;
 
 import io.barnabas.common.AppInfo;
 import io.barnabas.common.Failures;
-import io.barnabas.common.LogText;
 import io.barnabas.common.StartReport;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.DataFolder;
 import io.barnabas.common.config.PrivateTmp;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
 import io.barnabas.server.config.keys.BarnabasConfigs;

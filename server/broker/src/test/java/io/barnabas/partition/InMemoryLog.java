@@ -1,7 +1,7 @@
 package io.barnabas.partition;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;

@@ -1,11 +1,11 @@
 package io.barnabas.registry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.common.LogText;
 import io.barnabas.common.StartReport;
 import io.barnabas.common.TextFiles;
 import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.common.config.ConfigException;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.registry.config.RegistryConfig;

@@ -3,8 +3,8 @@ package io.barnabas.simulation;
 import static io.barnabas.simulation.Mutations.handler;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.message.ProduceRequestData;

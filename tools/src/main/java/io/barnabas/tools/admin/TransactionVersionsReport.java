@@ -2,8 +2,8 @@ package io.barnabas.tools.admin;
 
 import static io.barnabas.common.Quantities.count;
 
-import io.barnabas.common.LogText;
 import io.barnabas.common.Quantities;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.common.message.DescribeTransactionVersionsResponseData;
 import io.barnabas.common.message.DescribeTransactionVersionsResponseData.VersionedProducer;
 import io.barnabas.common.protocol.BrokerResponses;

@@ -1,8 +1,8 @@
 package io.barnabas.tools.compacted;
 
 import io.barnabas.clients.partition.ReplicaReader;
-import io.barnabas.common.Sleep;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.Sleep;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.protocol.Errors;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.barnabas.tools.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.common.Sleep;
+import io.barnabas.common.concurrent.Sleep;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.common.rest.RestClient;
 import io.barnabas.tools.TerseException;

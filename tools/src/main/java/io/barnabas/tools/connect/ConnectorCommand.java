@@ -3,7 +3,7 @@ package io.barnabas.tools.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.cli.BaseCommand;
 import io.barnabas.cli.Syntax;
-import io.barnabas.common.Sleep;
+import io.barnabas.common.concurrent.Sleep;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.connect.ConnectRest.Response;

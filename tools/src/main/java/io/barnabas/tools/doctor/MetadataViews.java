@@ -1,6 +1,6 @@
 package io.barnabas.tools.doctor;
 
-import io.barnabas.common.Sleep;
+import io.barnabas.common.concurrent.Sleep;
 import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataRequestData.MetadataRequestTopic;
 import io.barnabas.common.message.MetadataResponseData;

@@ -3,7 +3,7 @@ package io.barnabas.tools.jmx;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
-import io.barnabas.common.Sleep;
+import io.barnabas.common.concurrent.Sleep;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.Tool;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.barnabas.common.concurrent;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -1,4 +1,4 @@
-/** The event loop, the helpers for futures and the backoff that all modules share. */
+/** Threads, pools, the event loop and the rules for them, and the helpers for futures and retries. */
 @NullMarked
 package io.barnabas.common.concurrent;
 

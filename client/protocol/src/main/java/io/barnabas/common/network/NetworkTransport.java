@@ -1,6 +1,6 @@
 package io.barnabas.common.network;
 
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;

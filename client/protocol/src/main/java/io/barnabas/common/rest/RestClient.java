@@ -2,8 +2,8 @@ package io.barnabas.common.rest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.common.DaemonThreads;
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.common.security.tls.TlsRenewal;
 import java.io.ByteArrayOutputStream;

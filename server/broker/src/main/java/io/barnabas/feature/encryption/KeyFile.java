@@ -3,7 +3,7 @@ package io.barnabas.feature.encryption;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.storage.encryption.KeyUnavailableException;
 import io.barnabas.storage.encryption.KeyWrap;
 import io.barnabas.storage.encryption.MasterKey;

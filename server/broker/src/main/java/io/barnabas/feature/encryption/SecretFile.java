@@ -2,10 +2,10 @@ package io.barnabas.feature.encryption;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.TextFiles;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.ThreadRules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -1,7 +1,7 @@
 package io.barnabas.server.config;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.LogText;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.metadata.ConfigEntity;

@@ -1,8 +1,8 @@
 package io.barnabas.server.controlplane;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.message.AllocateProducerIdsRequestData;
 import io.barnabas.common.message.AllocateProducerIdsResponseData;
 import io.barnabas.common.message.AlterPartitionRequestData;

@@ -2,9 +2,9 @@ package io.barnabas.server.link;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.protocol.ApiMessage;

@@ -1,6 +1,6 @@
 package io.barnabas.server.link;
 
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.protocol.ApiMessage;
 import java.util.concurrent.ScheduledExecutorService;
 

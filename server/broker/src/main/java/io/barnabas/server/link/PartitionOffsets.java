@@ -1,8 +1,8 @@
 package io.barnabas.server.link;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import io.barnabas.common.message.ListOffsetsRequestData.ListOffsetsTopic;

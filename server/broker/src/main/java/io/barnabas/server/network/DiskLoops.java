@@ -3,8 +3,8 @@ package io.barnabas.server.network;
 import static java.util.Objects.requireNonNullElse;
 
 import io.barnabas.common.Failures;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.network.NetworkTransport;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,7 +1,7 @@
 package io.barnabas.server.network;
 
-import io.barnabas.common.DaemonThreads;
-import io.barnabas.common.MeasuredPool;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.MeasuredPool;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 

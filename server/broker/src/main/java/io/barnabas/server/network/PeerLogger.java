@@ -1,8 +1,8 @@
 package io.barnabas.server.network;
 
-import io.barnabas.common.LogLimit;
-import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
+import io.barnabas.common.logging.LogLimit;
+import io.barnabas.common.logging.LogText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

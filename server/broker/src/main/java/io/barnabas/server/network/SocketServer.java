@@ -231,7 +231,7 @@ public final class SocketServer implements AutoCloseable {
         return services.metrics();
     }
 
-    /** {@link io.barnabas.common.MeasuredPool#busyNs} of each pool that handles requests because they need a plugin. */
+    /** {@link io.barnabas.common.concurrent.MeasuredPool#busyNs} of each pool that handles requests because they need a plugin. */
     public List<LongSupplier> pluginsBusyNs() {
         return services.dispatcher().pluginsBusyNs();
     }

@@ -1,8 +1,8 @@
 package io.barnabas.server.plugin;
 
 import io.barnabas.common.Failures;
-import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
+import io.barnabas.common.logging.LogLimit;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;

@@ -1,10 +1,10 @@
 package io.barnabas.server.plugin;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.server.config.KafkaConfig;

@@ -1,9 +1,9 @@
 package io.barnabas.server.plugin;
 
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
-import io.barnabas.common.MeasuredPool;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.MeasuredPool;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.barnabas.server.quota;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.security.KafkaPrincipal;

@@ -1,8 +1,8 @@
 package io.barnabas.server.request;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
+import io.barnabas.common.logging.LogLimit;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.handler.ObservedRequest;
 import io.barnabas.server.handler.RequestContext;

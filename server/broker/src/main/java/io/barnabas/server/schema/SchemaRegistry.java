@@ -2,7 +2,7 @@ package io.barnabas.server.schema;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
-import io.barnabas.common.GuardedScheduler;
+import io.barnabas.common.concurrent.GuardedScheduler;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.storage.validation.SchemaId;

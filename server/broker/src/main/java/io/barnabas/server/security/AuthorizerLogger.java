@@ -2,13 +2,13 @@ package io.barnabas.server.security;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.ClientText;
-import io.barnabas.common.LogText;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclClient;
 import io.barnabas.common.acl.AclDecision;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.security.Authorizer.Audit;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package io.barnabas.server.fetcher;
 
 import io.barnabas.common.ManualLoop;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.EpochEndOffset;

@@ -3,8 +3,8 @@ package io.barnabas.server.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.LogLimit;
 import io.barnabas.common.ManualTime;
+import io.barnabas.common.logging.LogLimit;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.server.handler.FakeContext;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.barnabas.console.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.common.DaemonThreads;
-import io.barnabas.common.Sleep;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.Sleep;
 import io.barnabas.common.security.SaslLogins;
 import io.barnabas.common.security.sasl.PlainClient;
 import io.barnabas.common.security.scram.ScramClient;

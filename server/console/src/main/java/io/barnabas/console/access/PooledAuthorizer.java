@@ -1,8 +1,8 @@
 package io.barnabas.console.access;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.server.plugin.PluginPool;
 import io.barnabas.server.security.Authorizer;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.barnabas.console.page;
 
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
+import io.barnabas.common.concurrent.DaemonThreads;
 import io.barnabas.console.access.Access;
 import io.barnabas.http.Response;
 import io.barnabas.http.Site;

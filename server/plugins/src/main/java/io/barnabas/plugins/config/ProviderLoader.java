@@ -1,6 +1,6 @@
 package io.barnabas.plugins.config;
 
-import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.concurrent.DaemonThreads;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigProviders;
 import io.barnabas.plugins.PluginLoader;

@@ -1,7 +1,7 @@
 package io.barnabas.plugins.login;
 
-import io.barnabas.common.LogLimit;
-import io.barnabas.common.LogText;
+import io.barnabas.common.logging.LogLimit;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.common.security.sasl.AbstractSaslServer;
 import io.barnabas.common.security.sasl.LoginRefusedException;
 import io.barnabas.plugins.LoadedPlugin;

@@ -1,9 +1,9 @@
 package io.barnabas.plugins.login;
 
-import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.common.logging.LogLimit;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.security.sasl.SaslLogin;
 import io.barnabas.plugins.LoadedPlugin;

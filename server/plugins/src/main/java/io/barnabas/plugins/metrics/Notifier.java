@@ -1,7 +1,7 @@
 package io.barnabas.plugins.metrics;
 
-import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
+import io.barnabas.common.logging.LogLimit;
 import io.barnabas.server.plugin.Plugin;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

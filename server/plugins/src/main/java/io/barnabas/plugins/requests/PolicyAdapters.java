@@ -1,8 +1,8 @@
 package io.barnabas.plugins.requests;
 
-import io.barnabas.common.LogLimit;
-import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
+import io.barnabas.common.logging.LogLimit;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.plugins.LoadedPlugin;
 import io.barnabas.server.handler.ConfigPolicy;
 import io.barnabas.server.handler.TopicPolicy;

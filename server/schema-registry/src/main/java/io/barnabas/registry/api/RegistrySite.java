@@ -1,7 +1,7 @@
 package io.barnabas.registry.api;
 
 import io.barnabas.clients.errors.TimeoutException;
-import io.barnabas.common.DaemonThreads;
+import io.barnabas.common.concurrent.DaemonThreads;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.http.Request;

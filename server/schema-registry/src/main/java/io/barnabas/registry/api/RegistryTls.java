@@ -1,6 +1,6 @@
 package io.barnabas.registry.api;
 
-import io.barnabas.common.GuardedScheduler;
+import io.barnabas.common.concurrent.GuardedScheduler;
 import io.barnabas.common.security.tls.ExpiryLog;
 import io.barnabas.common.security.tls.TlsContext;
 import io.barnabas.common.security.tls.TlsRenewal;

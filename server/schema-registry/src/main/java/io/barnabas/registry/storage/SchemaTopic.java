@@ -6,7 +6,7 @@ import io.barnabas.clients.admin.ConfigEntry;
 import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.NewTopic;
 import io.barnabas.clients.admin.TopicDescription;
-import io.barnabas.common.Sleep;
+import io.barnabas.common.concurrent.Sleep;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;

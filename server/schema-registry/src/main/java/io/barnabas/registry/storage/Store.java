@@ -1,8 +1,8 @@
 package io.barnabas.registry.storage;
 
 import io.barnabas.clients.errors.TimeoutException;
-import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
+import io.barnabas.common.logging.LogLimit;
 import io.barnabas.registry.model.RegistryState;
 import java.util.List;
 import java.util.Map;

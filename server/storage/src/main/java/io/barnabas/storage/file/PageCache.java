@@ -1,6 +1,6 @@
 package io.barnabas.storage.file;
 
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

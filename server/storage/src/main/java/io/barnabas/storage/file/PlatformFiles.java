@@ -1,8 +1,8 @@
 package io.barnabas.storage.file;
 
-import io.barnabas.common.Sleep;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.Sleep;
+import io.barnabas.common.concurrent.ThreadRules;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.barnabas.storage.log;
 
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.storage.log.index.CorruptIndexException;

@@ -1,8 +1,8 @@
 package io.barnabas.storage.log;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.DaemonThreads;
-import io.barnabas.common.MeasuredPool;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.MeasuredPool;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

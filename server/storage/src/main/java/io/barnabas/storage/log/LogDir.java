@@ -2,8 +2,8 @@ package io.barnabas.storage.log;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.compression.BufferSupplier;
@@ -118,7 +118,7 @@ public final class LogDir implements AutoCloseable {
         return threads;
     }
 
-    /** How long the threads that write to it have been busy. See {@link io.barnabas.common.MeasuredPool#busyNs}. */
+    /** How long the threads that write to it have been busy. See {@link io.barnabas.common.concurrent.MeasuredPool#busyNs}. */
     public long writersBusyNs() {
         return threads.busyNs();
     }

@@ -1,7 +1,7 @@
 package io.barnabas.storage.manager;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.storage.log.LogDir;
 import java.util.Map;
 import java.util.Set;

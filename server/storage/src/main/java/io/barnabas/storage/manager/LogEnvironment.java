@@ -1,7 +1,7 @@
 package io.barnabas.storage.manager;
 
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.DaemonThreads;
 import io.barnabas.storage.file.MountIdentity;
 import io.barnabas.storage.space.FileDescriptors;
 import java.nio.file.Path;

@@ -33,7 +33,7 @@ final class LogTasks {
     /**
      * Creates the tasks without starting them.
      *
-     * @param scheduler must repeat a periodic task after a failure, like {@link io.barnabas.common.GuardedScheduler}
+     * @param scheduler must repeat a periodic task after a failure, like {@link io.barnabas.common.concurrent.GuardedScheduler}
      */
     LogTasks(
             LogManagerSettings settings,

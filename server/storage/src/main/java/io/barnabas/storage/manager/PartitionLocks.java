@@ -1,7 +1,7 @@
 package io.barnabas.storage.manager;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.ThreadRules;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.barnabas.storage.producer;
 
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.record.RecordBatch;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.barnabas.storage.space;
 
-import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
+import io.barnabas.common.logging.LogLimit;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;

@@ -1,8 +1,8 @@
 package io.barnabas.simulation.broker;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;

@@ -1,10 +1,10 @@
 package io.barnabas.common.security.sasl;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Time;
 import io.barnabas.common.concurrent.Backoff;
+import io.barnabas.common.concurrent.DaemonThreads;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import javax.security.sasl.SaslException;

@@ -1,9 +1,9 @@
 package io.barnabas.feature.share.delivery;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.LogText;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.common.metrics.Gauge;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.protocol.ApiException;

@@ -1,7 +1,7 @@
 package io.barnabas.feature.share.delivery;
 
-import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.feature.group.rules.modern.ShareKey;
 import io.barnabas.feature.share.rules.state.ShareState;
 import io.barnabas.feature.share.rules.state.ShareStateStore;

@@ -1,7 +1,7 @@
 package io.barnabas.feature.share.delivery;
 
-import io.barnabas.common.LogText;
 import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.group.rules.modern.ShareKey;

@@ -1,11 +1,11 @@
 package io.barnabas.feature.tier.reads;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.logging.LogLimit;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.tier.store.StoreCalls;

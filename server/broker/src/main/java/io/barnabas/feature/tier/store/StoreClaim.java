@@ -1,7 +1,7 @@
 package io.barnabas.feature.tier.store;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.TierRegistry;

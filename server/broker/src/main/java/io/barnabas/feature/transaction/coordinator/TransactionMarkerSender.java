@@ -1,9 +1,9 @@
 package io.barnabas.feature.transaction.coordinator;
 
 import io.barnabas.common.InternalTopics;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Loop;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.message.WriteTxnMarkersResponseData;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;

@@ -2,10 +2,10 @@ package io.barnabas.server.handler.config;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.message.AlterClientQuotasRequestData;
 import io.barnabas.common.message.AlterClientQuotasRequestData.OpData;
 import io.barnabas.common.message.AlterClientQuotasResponseData;

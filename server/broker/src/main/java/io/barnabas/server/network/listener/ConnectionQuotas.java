@@ -1,7 +1,7 @@
 package io.barnabas.server.network.listener;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.server.config.HeapShare;
 import io.barnabas.server.network.listener.SocketServerConfig.ConnectionLimits;
 import java.net.InetAddress;

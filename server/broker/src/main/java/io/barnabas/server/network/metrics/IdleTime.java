@@ -62,7 +62,7 @@ public final class IdleTime implements IoHandlerFactory {
 
     /**
      * @param io the transport of the threads
-     * @param handshakesBusyNs {@link io.barnabas.common.MeasuredPool#busyNs} of the threads for TLS handshakes
+     * @param handshakesBusyNs {@link io.barnabas.common.concurrent.MeasuredPool#busyNs} of the threads for TLS handshakes
      */
     public IdleTime(IoHandlerFactory io, LongSupplier handshakesBusyNs, Time time) {
         this.handshakesBusyNs = handshakesBusyNs;
@@ -84,7 +84,7 @@ public final class IdleTime implements IoHandlerFactory {
     /**
      * Begins to measure, which takes some time on the threads. The metrics update the rates.
      *
-     * @param handlersBusyNs {@link io.barnabas.common.MeasuredPool#busyNs} of each further pool that works for requests
+     * @param handlersBusyNs {@link io.barnabas.common.concurrent.MeasuredPool#busyNs} of each further pool that works for requests
      */
     void start(Metrics metrics, List<LongSupplier> handlersBusyNs) {
         ofNetwork = List.of(new Pool(handshakesBusyNs));

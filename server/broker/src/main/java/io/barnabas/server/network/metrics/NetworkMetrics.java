@@ -95,7 +95,7 @@ public final class NetworkMetrics {
     /**
      * Registers the metrics. Call it once, and only if the metrics have a reader.
      *
-     * @param handlersBusyNs {@link io.barnabas.common.MeasuredPool#busyNs} of each pool that works for requests beside the network threads
+     * @param handlersBusyNs {@link io.barnabas.common.concurrent.MeasuredPool#busyNs} of each pool that works for requests beside the network threads
      * @param waitingRequests the number of requests that wait to be validated
      */
     public synchronized void register(Metrics metrics, List<LongSupplier> handlersBusyNs, IntSupplier waitingRequests) {

@@ -1,7 +1,7 @@
 package io.barnabas.server.network.outgoing;
 
-import io.barnabas.common.DaemonThreads;
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,11 +1,11 @@
 package io.barnabas.server.network.outgoing;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.DaemonThreads;
 import io.barnabas.common.Failures;
-import io.barnabas.common.SharedThread;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.DaemonThreads;
+import io.barnabas.common.concurrent.SharedThread;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.security.ClientSecurity;
 import io.barnabas.common.security.sasl.SaslLogin;

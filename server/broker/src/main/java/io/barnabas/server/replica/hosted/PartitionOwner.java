@@ -1,8 +1,8 @@
 package io.barnabas.server.replica.hosted;
 
 import io.barnabas.common.Failures;
-import io.barnabas.common.SharedThread;
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.SharedThread;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.storage.log.PartitionLog;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,7 +1,7 @@
 package io.barnabas.server.replica.logs;
 
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.concurrent.Futures;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ConfigStore;

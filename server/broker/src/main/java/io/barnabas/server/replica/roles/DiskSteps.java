@@ -2,8 +2,8 @@ package io.barnabas.server.replica.roles;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.Failures;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.replica.logs.PartitionLogs;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.barnabas.server.security.oauth;
 
-import io.barnabas.common.LogLimit;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.SettingFiles;
+import io.barnabas.common.logging.LogLimit;
 import io.barnabas.common.security.oauthbearer.IdentityProvider;
 import java.io.IOException;
 import java.net.URI;

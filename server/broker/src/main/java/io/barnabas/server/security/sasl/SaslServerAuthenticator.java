@@ -1,7 +1,7 @@
 package io.barnabas.server.security.sasl;
 
-import io.barnabas.common.LogText;
 import io.barnabas.common.Time;
+import io.barnabas.common.logging.LogText;
 import io.barnabas.common.security.kerberos.KerberosErrors;
 import io.barnabas.common.security.sasl.AbstractSaslServer;
 import io.barnabas.common.security.sasl.LoginRefusedException;

@@ -1,10 +1,10 @@
 package io.barnabas.feature.group.coordinator;
 
 import io.barnabas.common.ManualLoop;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.metrics.Histogram;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;

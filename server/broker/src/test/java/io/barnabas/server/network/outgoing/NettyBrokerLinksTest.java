@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.common.ManualTime;
-import io.barnabas.common.ThreadRules;
 import io.barnabas.common.Time;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.message.AlterPartitionRequestData;
 import io.barnabas.common.message.AlterPartitionResponseData;
 import io.barnabas.common.message.ControlledShutdownRequestData;

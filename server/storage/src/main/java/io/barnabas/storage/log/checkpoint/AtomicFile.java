@@ -2,7 +2,7 @@ package io.barnabas.storage.log.checkpoint;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.storage.file.PlatformFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;

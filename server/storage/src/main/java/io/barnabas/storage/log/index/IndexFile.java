@@ -1,7 +1,7 @@
 package io.barnabas.storage.log.index;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.storage.file.PlatformFiles;
 import io.barnabas.storage.space.NoSpace;
 import java.io.IOException;

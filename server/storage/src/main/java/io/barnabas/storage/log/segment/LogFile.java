@@ -2,7 +2,7 @@ package io.barnabas.storage.log.segment;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.common.ThreadRules;
+import io.barnabas.common.concurrent.ThreadRules;
 import io.barnabas.common.record.FileRecords;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.storage.encryption.SegmentKey;

@@ -1,4 +1,4 @@
-package io.barnabas.common;
+package io.barnabas.common.concurrent;
 
 import java.util.concurrent.ThreadFactory;
 

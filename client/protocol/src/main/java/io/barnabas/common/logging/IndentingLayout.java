@@ -1,4 +1,4 @@
-package io.barnabas.common;
+package io.barnabas.common.logging;
 
 import java.util.Collections;
 import java.util.Enumeration;

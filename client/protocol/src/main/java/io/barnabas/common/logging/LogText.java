@@ -1,4 +1,4 @@
-package io.barnabas.common;
+package io.barnabas.common.logging;
 
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;

@@ -1,7 +1,8 @@
-package io.barnabas.common;
+package io.barnabas.common.concurrent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.common.Await;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;

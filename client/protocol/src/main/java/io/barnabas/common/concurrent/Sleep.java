@@ -1,4 +1,4 @@
-package io.barnabas.common;
+package io.barnabas.common.concurrent;
 
 /** {@link Thread#sleep} for methods that cannot throw {@link InterruptedException}. */
 public final class Sleep {

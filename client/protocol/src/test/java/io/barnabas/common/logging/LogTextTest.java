@@ -1,4 +1,4 @@
-package io.barnabas.common;
+package io.barnabas.common.logging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

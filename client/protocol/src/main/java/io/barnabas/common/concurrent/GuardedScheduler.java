@@ -1,5 +1,6 @@
-package io.barnabas.common;
+package io.barnabas.common.concurrent;
 
+import io.barnabas.common.Failures;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,7 @@
-package io.barnabas.common;
+package io.barnabas.common.logging;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.barnabas.common.Time;
 
 /** Limits the lines of one kind in the log, so that a client cannot fill the disk with them. Thread-safe. */
 public final class LogLimit {
