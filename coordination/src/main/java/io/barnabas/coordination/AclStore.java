@@ -1,8 +1,8 @@
 package io.barnabas.coordination;
 
+import io.barnabas.acl.Acls;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
-import io.barnabas.common.acl.Acls;
 import io.barnabas.common.protocol.ApiException;
 import java.util.List;
 import java.util.Optional;

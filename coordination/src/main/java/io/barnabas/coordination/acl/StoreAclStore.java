@@ -2,11 +2,11 @@ package io.barnabas.coordination.acl;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.acl.Acls;
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
-import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.concurrent.Futures;

@@ -1,6 +1,6 @@
 package io.barnabas.coordination.zookeeper;
 
-import io.barnabas.common.network.Loopback;
+import io.barnabas.startup.Loopback;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

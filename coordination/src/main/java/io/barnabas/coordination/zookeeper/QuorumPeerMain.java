@@ -1,9 +1,9 @@
 package io.barnabas.coordination.zookeeper;
 
-import io.barnabas.common.StartReport;
 import io.barnabas.common.TextFiles;
 import io.barnabas.common.logging.LogText;
-import io.barnabas.common.network.Loopback;
+import io.barnabas.startup.Loopback;
+import io.barnabas.startup.StartReport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -3,14 +3,14 @@ package io.barnabas.coordination.acl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.acl.AclClient;
+import io.barnabas.acl.AclDecision.Outcome;
 import io.barnabas.common.Await;
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AccessControlEntryFilter;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
-import io.barnabas.common.acl.AclClient;
-import io.barnabas.common.acl.AclDecision.Outcome;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.AclPermissionType;
 import io.barnabas.common.acl.PatternType;

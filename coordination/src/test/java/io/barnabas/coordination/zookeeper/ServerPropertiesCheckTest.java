@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.config.PrivateTmp;
+import io.barnabas.startup.PrivateTmp;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

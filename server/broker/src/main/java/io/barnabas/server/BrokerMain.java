@@ -2,14 +2,14 @@ package io.barnabas.server;
 
 import io.barnabas.common.AppInfo;
 import io.barnabas.common.Failures;
-import io.barnabas.common.StartReport;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.DataFolder;
-import io.barnabas.common.config.PrivateTmp;
 import io.barnabas.common.logging.LogText;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.startup.PrivateTmp;
+import io.barnabas.startup.StartReport;
 import io.barnabas.storage.tier.StoreSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.barnabas.server;
 
 import io.barnabas.common.ShellWord;
 import io.barnabas.common.config.DataFolder;
-import io.barnabas.common.config.Folders;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.startup.Folders;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.checkpoint.MetaProperties;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.barnabas.server;
 
 import io.barnabas.common.Failures;
-import io.barnabas.common.StartReport;
 import io.barnabas.common.Time;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.config.ConfigException;
@@ -38,6 +37,7 @@ import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.threads.BrokerExecutors;
 import io.barnabas.server.threads.ThreadCounts;
+import io.barnabas.startup.StartReport;
 import io.barnabas.storage.encryption.Keyring;
 import io.barnabas.storage.encryption.MasterKey;
 import io.barnabas.storage.log.DiskWatch;

@@ -1,6 +1,5 @@
 package io.barnabas.server;
 
-import io.barnabas.common.network.Loopback;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.Listener;
@@ -11,6 +10,7 @@ import io.barnabas.server.network.listener.SocketServerConfig;
 import io.barnabas.server.security.listener.BrokerSecurity;
 import io.barnabas.server.security.listener.ListenerSecurity;
 import io.barnabas.server.threads.ThreadCounts;
+import io.barnabas.startup.Loopback;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;

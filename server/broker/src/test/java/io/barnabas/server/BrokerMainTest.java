@@ -2,8 +2,8 @@ package io.barnabas.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.common.config.PrivateTmp;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.startup.PrivateTmp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.barnabas.registry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.common.StartReport;
 import io.barnabas.common.TextFiles;
 import io.barnabas.common.TextFiles.InvalidTextException;
 import io.barnabas.common.config.ConfigException;
@@ -9,6 +8,7 @@ import io.barnabas.common.logging.LogText;
 import io.barnabas.common.network.NetworkTransport;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.registry.config.RegistryConfig;
+import io.barnabas.startup.StartReport;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.barnabas.tools.acls;
 
+import io.barnabas.acl.Acls;
 import io.barnabas.cli.Syntax;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AccessControlEntryFilter;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
-import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourcePatternFilter;
 import io.barnabas.tools.TerseException;

@@ -1,13 +1,13 @@
 package io.barnabas.tools.acls;
 
+import io.barnabas.acl.AclClient;
+import io.barnabas.acl.AclDecision;
+import io.barnabas.acl.Acls;
 import io.barnabas.cli.UsageException;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AccessControlEntryFilter;
 import io.barnabas.common.acl.AclBindingFilter;
-import io.barnabas.common.acl.AclClient;
-import io.barnabas.common.acl.AclDecision;
 import io.barnabas.common.acl.AclOperation;
-import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePatternFilter;
 import io.barnabas.common.acl.ResourceType;

@@ -2,9 +2,9 @@ package io.barnabas.tools.doctor;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.config.DataFolder;
-import io.barnabas.common.config.Folders;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.startup.Folders;
 import io.barnabas.storage.log.checkpoint.BrokerMetadataCheckpoint;
 import io.barnabas.storage.log.segment.LogFileNames;
 import io.barnabas.storage.space.DiskSpace;

@@ -1,7 +1,6 @@
 package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.Time;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
@@ -22,6 +21,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
 import io.barnabas.server.config.RemoteLogMetadataConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
+import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.replica.logs.TieredTopics;
 import io.barnabas.server.security.listener.BrokerSecurity;

@@ -1,6 +1,5 @@
 package io.barnabas.tools.doctor;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.security.scram.ScramCredential;
 import io.barnabas.coordination.znode.ConfigZNode;
@@ -9,6 +8,7 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.config.AuthorizerConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.LogConfigs;
+import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.quota.QuotaEntity;
 import io.barnabas.server.quota.QuotaKey;

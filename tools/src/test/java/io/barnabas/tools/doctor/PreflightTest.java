@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.config.DataFolder;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot;
@@ -13,6 +12,7 @@ import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.server.config.KafkaConfig;
+import io.barnabas.server.config.keys.MetadataVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -62,7 +62,7 @@ public enum AclOperation {
      * The operations whose permission implies this one, as bits. A client that may read, write, delete or alter something may
      * also describe it.
      */
-    int allowedBy() {
+    public int allowedBy() {
         int same = bit() | ALL.bit();
         return switch (this) {
             case DESCRIBE -> same | READ.bit() | WRITE.bit() | DELETE.bit() | ALTER.bit();
@@ -72,7 +72,7 @@ public enum AclOperation {
     }
 
     /** The operations whose denial also denies this one, as bits. */
-    int deniedBy() {
+    public int deniedBy() {
         return bit() | ALL.bit();
     }
 

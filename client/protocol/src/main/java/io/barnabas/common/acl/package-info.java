@@ -1,5 +1,5 @@
 /**
- * Access control lists (ACLs) with the names and numbers of Kafka's protocol, and the decisions that follow from them.
+ * Access control lists (ACLs) with the names and numbers of Kafka's protocol.
  * Brokers, clients and tools share them.
  */
 package io.barnabas.common.acl;

@@ -1,8 +1,8 @@
 package io.barnabas.feature.audit;
 
-import io.barnabas.common.ClientText;
 import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.security.AuthorizableRequest;
+import io.barnabas.server.security.ClientText;
 import org.jspecify.annotations.Nullable;
 
 /** The origin of an event. Unknown parts are null. */

@@ -2,7 +2,6 @@ package io.barnabas.feature.audit;
 
 import static io.barnabas.feature.audit.Changes.details;
 
-import io.barnabas.common.ClientText;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.AlterShareGroupOffsetsRequestData;
 import io.barnabas.common.message.AlterShareGroupOffsetsResponseData;
@@ -16,6 +15,7 @@ import io.barnabas.common.message.OffsetDeleteRequestData;
 import io.barnabas.common.message.OffsetDeleteResponseData;
 import io.barnabas.common.message.TxnOffsetCommitRequestData;
 import io.barnabas.common.message.TxnOffsetCommitResponseData;
+import io.barnabas.server.security.ClientText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.barnabas.feature.clients;
 
-import io.barnabas.common.ClientText;
 import io.barnabas.common.message.DescribeClientsResponseData.DescribedClient;
 import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.security.ClientText;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.net.InetAddress;
 import java.util.Arrays;

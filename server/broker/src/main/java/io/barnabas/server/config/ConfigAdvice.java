@@ -1,19 +1,19 @@
 package io.barnabas.server.config;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.PluginAdapters;
-import io.barnabas.common.network.Loopback;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
 import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
+import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.config.keys.SaslConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.SecurityConfigs;
 import io.barnabas.server.config.keys.ZkConfigs;
+import io.barnabas.startup.Loopback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.barnabas.server.config;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigKey;
+import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.storage.tier.StoreSettings;
 import java.nio.file.Path;
 import java.util.List;

@@ -12,9 +12,9 @@ import static io.barnabas.server.config.keys.MasterKeyConfigs.VAULT_URL;
 
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
-import io.barnabas.common.config.Folders;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.server.rest.RestServer;
+import io.barnabas.startup.Folders;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -5,13 +5,13 @@ import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_STORAGE
 import static io.barnabas.server.config.keys.RemoteLogConfigs.REMOTE_LOG_STORAGE_SYSTEM_ENABLE;
 import static io.barnabas.storage.log.LogConfigKeys.REMOTE_STORAGE_ENABLE;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.server.config.keys.LogRetentionConfigs;
 import io.barnabas.server.config.keys.MasterKeyConfigs;
+import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.storage.tier.StoreSettings;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.barnabas.server.config;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.protocol.ApiException;
@@ -9,6 +8,7 @@ import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.LogConfigs;
 import io.barnabas.server.config.keys.MasterKeyConfigs;
+import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.server.config.keys.RemoteLogConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;

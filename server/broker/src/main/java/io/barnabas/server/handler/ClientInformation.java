@@ -1,6 +1,6 @@
 package io.barnabas.server.handler;
 
-import io.barnabas.common.ClientText;
+import io.barnabas.server.security.ClientText;
 
 /** The name and version of the client's software (KIP-511). */
 public record ClientInformation(String softwareName, String softwareVersion) {

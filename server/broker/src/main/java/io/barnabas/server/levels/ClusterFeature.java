@@ -1,8 +1,8 @@
 package io.barnabas.server.levels;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.GroupConfigs;
+import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.server.config.keys.ShareGroupConfigs;
 import java.util.List;
 import java.util.Optional;

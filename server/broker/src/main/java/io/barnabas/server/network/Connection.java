@@ -2,13 +2,13 @@ package io.barnabas.server.network;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.concurrent.Loop;
-import io.barnabas.common.network.FrameAccumulator;
-import io.barnabas.common.network.InvalidFrameException;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.RequestContext;
+import io.barnabas.server.network.frame.FrameAccumulator;
+import io.barnabas.server.network.frame.InvalidFrameException;
 import io.barnabas.server.network.listener.AcceptGate;
 import io.barnabas.server.network.listener.ListenerEndpoint;
 import io.barnabas.server.network.memory.ConnectionMemory;

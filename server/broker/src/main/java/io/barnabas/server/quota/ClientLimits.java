@@ -1,7 +1,7 @@
 package io.barnabas.server.quota;
 
-import io.barnabas.common.ClientText;
 import io.barnabas.server.quota.QuotaCallback.TaggedLimit;
+import io.barnabas.server.security.ClientText;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -1,7 +1,7 @@
 package io.barnabas.server.security;
 
-import io.barnabas.common.acl.AclClient;
-import io.barnabas.common.acl.AclDecision;
+import io.barnabas.acl.AclClient;
+import io.barnabas.acl.AclDecision;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.coordination.AclStore;

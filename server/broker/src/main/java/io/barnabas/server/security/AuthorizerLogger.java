@@ -1,10 +1,9 @@
 package io.barnabas.server.security;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.barnabas.common.ClientText;
+import io.barnabas.acl.AclClient;
+import io.barnabas.acl.AclDecision;
 import io.barnabas.common.acl.AccessControlEntry;
-import io.barnabas.common.acl.AclClient;
-import io.barnabas.common.acl.AclDecision;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.ClientText;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
@@ -33,6 +32,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.handler.ClientInformation;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.request.FakeRequest;
+import io.barnabas.server.security.ClientText;
 import io.barnabas.server.security.KafkaPrincipal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

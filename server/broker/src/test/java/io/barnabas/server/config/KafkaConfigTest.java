@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.coordination.FailureDetectionConfig;
+import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.server.config.keys.NetworkConfigs;
 import java.nio.file.Path;
 import java.util.List;

@@ -9,8 +9,8 @@ import static io.barnabas.common.acl.AclOperation.DESCRIBE_CONFIGS;
 import static io.barnabas.common.acl.AclOperation.READ;
 import static io.barnabas.common.acl.AclOperation.WRITE;
 
+import io.barnabas.acl.Acls;
 import io.barnabas.common.acl.AclOperation;
-import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.server.security.AclAdmin;
 import io.barnabas.server.security.AuthorizableRequest;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.ClientText;
 import io.barnabas.common.Time;
 import io.barnabas.metadata.ConfigEntity;
+import io.barnabas.server.security.ClientText;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;

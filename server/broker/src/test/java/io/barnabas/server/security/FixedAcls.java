@@ -1,8 +1,8 @@
 package io.barnabas.server.security;
 
+import io.barnabas.acl.Acls;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
-import io.barnabas.common.acl.Acls;
 import io.barnabas.coordination.AclStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

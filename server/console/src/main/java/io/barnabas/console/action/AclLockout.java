@@ -1,11 +1,11 @@
 package io.barnabas.console.action;
 
+import io.barnabas.acl.AclClient;
+import io.barnabas.acl.AclDecision;
+import io.barnabas.acl.Acls;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
-import io.barnabas.common.acl.AclClient;
-import io.barnabas.common.acl.AclDecision;
 import io.barnabas.common.acl.AclOperation;
-import io.barnabas.common.acl.Acls;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourcePatternFilter;

@@ -1,7 +1,7 @@
 package io.barnabas.console.page;
 
-import io.barnabas.common.ClientText;
 import io.barnabas.common.Quantities;
+import io.barnabas.server.security.ClientText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -2,7 +2,7 @@ package io.barnabas.plugins.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.common.security.sasl.AbstractSaslServer;
+import io.barnabas.server.security.mechanism.AbstractSaslServer;
 import io.barnabas.server.security.oauth.OAuthBearerServer;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collection;

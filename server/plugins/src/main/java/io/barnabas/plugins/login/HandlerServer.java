@@ -2,9 +2,9 @@ package io.barnabas.plugins.login;
 
 import io.barnabas.common.logging.LogLimit;
 import io.barnabas.common.logging.LogText;
-import io.barnabas.common.security.sasl.AbstractSaslServer;
-import io.barnabas.common.security.sasl.LoginRefusedException;
 import io.barnabas.plugins.LoadedPlugin;
+import io.barnabas.server.security.mechanism.AbstractSaslServer;
+import io.barnabas.server.security.mechanism.LoginRefusedException;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;

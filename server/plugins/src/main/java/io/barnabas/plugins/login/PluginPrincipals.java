@@ -1,9 +1,9 @@
 package io.barnabas.plugins.login;
 
-import io.barnabas.common.security.sasl.AbstractSaslServer;
 import io.barnabas.plugins.PluginLoader;
 import io.barnabas.server.plugin.Plugin;
 import io.barnabas.server.security.KafkaPrincipal;
+import io.barnabas.server.security.mechanism.AbstractSaslServer;
 import io.barnabas.server.security.plugin.Identity;
 import io.barnabas.server.security.plugin.LoginAdapter.PrincipalBuilder;
 import io.barnabas.server.security.plugin.Peer;

@@ -26,6 +26,7 @@ class LayersTest {
         "io.barnabas.common.message..",
         "io.barnabas.common.protocol..",
         "io.barnabas.common.record..",
+        "io.barnabas.acl..",
         "io.barnabas.metadata..",
         "io.barnabas.controller..",
         "io.barnabas.balancer..",

@@ -6,11 +6,11 @@ import java.util.List;
 import javax.security.sasl.SaslException;
 
 /** The fields {@code name=value} of one SCRAM message. They have a fixed order (RFC 5802, section 5.1). */
-final class ScramFields {
+public final class ScramFields {
     private final List<String> fields;
     private int next;
 
-    ScramFields(String message) {
+    public ScramFields(String message) {
         this.fields = List.of(message.split(",", -1));
     }
 
@@ -19,14 +19,14 @@ final class ScramFields {
      *
      * @throws SaslException if the next field has another name
      */
-    String take(char name) throws SaslException {
+    public String take(char name) throws SaslException {
         if (next < fields.size() && is(name)) {
             return fields.get(next++).substring(2);
         }
         throw new SaslException("Invalid SCRAM message: the field " + name + " is missing");
     }
 
-    byte[] takeBase64(char name) throws SaslException {
+    public byte[] takeBase64(char name) throws SaslException {
         try {
             return Base64.getDecoder().decode(take(name));
         } catch (IllegalArgumentException e) {
@@ -35,12 +35,12 @@ final class ScramFields {
     }
 
     /** Whether the next field has this name. */
-    boolean is(char name) {
+    public boolean is(char name) {
         return next < fields.size() && fields.get(next).startsWith(name + "=");
     }
 
     /** The fields that are left: extensions. */
-    List<String> rest() {
+    public List<String> rest() {
         return new ArrayList<>(fields.subList(next, fields.size()));
     }
 
@@ -54,7 +54,7 @@ final class ScramFields {
      *
      * @throws SaslException if the name contains an equals sign that is no escape
      */
-    static String unescape(String escaped) throws SaslException {
+    public static String unescape(String escaped) throws SaslException {
         String name = escaped.replace("=2C", ",").replace("=3D", "\0");
         if (name.indexOf('=') >= 0 || escaped.indexOf('\0') >= 0) {
             throw new SaslException("Invalid SCRAM message: the user name is not escaped");

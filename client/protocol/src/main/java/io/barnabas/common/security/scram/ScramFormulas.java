@@ -8,16 +8,16 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** The formulas of RFC 5802, section 3. */
-final class ScramFormulas {
+public final class ScramFormulas {
     private static final byte[] FIRST_BLOCK = {0, 0, 0, 1};
 
     private final ScramMechanism mechanism;
 
-    ScramFormulas(ScramMechanism mechanism) {
+    public ScramFormulas(ScramMechanism mechanism) {
         this.mechanism = mechanism;
     }
 
-    byte[] hash(byte[] data) {
+    public byte[] hash(byte[] data) {
         try {
             return MessageDigest.getInstance(mechanism.hashAlgorithm()).digest(data);
         } catch (GeneralSecurityException e) {
@@ -25,12 +25,12 @@ final class ScramFormulas {
         }
     }
 
-    byte[] hmac(byte[] key, byte[] data) {
+    public byte[] hmac(byte[] key, byte[] data) {
         return mac(key).doFinal(data);
     }
 
     /** Hi(): the salted password. */
-    byte[] hi(byte[] password, byte[] salt, int iterations) {
+    public byte[] hi(byte[] password, byte[] salt, int iterations) {
         Mac mac = mac(password);
         mac.update(salt);
         byte[] block = mac.doFinal(FIRST_BLOCK);
@@ -42,7 +42,7 @@ final class ScramFormulas {
         return result;
     }
 
-    byte[] clientKey(byte[] saltedPassword) {
+    public byte[] clientKey(byte[] saltedPassword) {
         return hmac(saltedPassword, "Client Key".getBytes(UTF_8));
     }
 
@@ -50,7 +50,7 @@ final class ScramFormulas {
         return hmac(saltedPassword, "Server Key".getBytes(UTF_8));
     }
 
-    static byte[] xor(byte[] first, byte[] second) {
+    public static byte[] xor(byte[] first, byte[] second) {
         byte[] result = first.clone();
         xorInto(result, second);
         return result;

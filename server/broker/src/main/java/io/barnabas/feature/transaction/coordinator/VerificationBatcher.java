@@ -9,8 +9,8 @@ import io.barnabas.common.message.AddPartitionsToTxnResponseData.AddPartitionsTo
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.TransactionVersion;
 import io.barnabas.controller.InterBrokerProtocol;
+import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.server.link.BatchingSender;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,6 @@ package io.barnabas.feature.transaction.handler;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
-import io.barnabas.common.ClientText;
 import io.barnabas.common.Failures;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
@@ -23,6 +22,7 @@ import io.barnabas.server.handler.RequestContext;
 import io.barnabas.server.handler.RequestHandler;
 import io.barnabas.server.metadata.MetadataCache;
 import io.barnabas.server.replica.ReplicaManager;
+import io.barnabas.server.security.ClientText;
 import io.barnabas.storage.producer.ProducerStateEntry;
 import java.util.ArrayList;
 import java.util.List;

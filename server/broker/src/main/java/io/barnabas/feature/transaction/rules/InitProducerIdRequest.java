@@ -1,6 +1,6 @@
 package io.barnabas.feature.transaction.rules;
 
-import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.coordinator.TransactionVersion;
 
 /**
  * A producer's request for its id and epoch.

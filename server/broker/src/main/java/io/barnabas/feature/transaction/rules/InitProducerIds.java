@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import java.util.function.Consumer;
 

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorTimer;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.barnabas.feature.transaction.rules;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import io.barnabas.common.message.TransactionLogKey;
 import io.barnabas.common.message.TransactionLogValue;
 import io.barnabas.common.message.TransactionLogValue.PartitionsSchema;
 import io.barnabas.common.protocol.ApiMessage;
-import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import java.util.ArrayList;
 import java.util.List;

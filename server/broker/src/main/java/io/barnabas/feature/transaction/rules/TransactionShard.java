@@ -5,7 +5,7 @@ import io.barnabas.common.message.DescribeTransactionVersionsResponseData.Versio
 import io.barnabas.common.message.DescribeTransactionsResponseData;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorShard;

@@ -10,8 +10,8 @@ import static io.barnabas.common.config.Importance.MEDIUM;
 
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigKey;
-import io.barnabas.common.network.Loopback;
 import io.barnabas.coordination.ControllerConfig;
+import io.barnabas.startup.Loopback;
 import java.util.List;
 import java.util.stream.Stream;
 

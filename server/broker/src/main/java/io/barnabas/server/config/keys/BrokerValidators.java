@@ -1,6 +1,5 @@
 package io.barnabas.server.config.keys;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.Validator;
 import java.util.List;

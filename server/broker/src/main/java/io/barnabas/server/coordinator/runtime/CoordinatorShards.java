@@ -4,7 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorPartition;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorShard;

@@ -2,7 +2,6 @@ package io.barnabas.server.handler.records;
 
 import static io.barnabas.server.handler.ErrorResponses.forEach;
 
-import io.barnabas.common.ClientText;
 import io.barnabas.common.Failures;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclOperation;
@@ -35,6 +34,7 @@ import io.barnabas.server.replica.reads.FetchOperation;
 import io.barnabas.server.replica.reads.FetchParams;
 import io.barnabas.server.replica.reads.FetchPartition;
 import io.barnabas.server.replica.reads.PartitionRead;
+import io.barnabas.server.security.ClientText;
 import io.barnabas.storage.log.FetchIsolation;
 import io.barnabas.storage.log.index.AbortedTxn;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.barnabas.server.network.memory;
 
-import io.barnabas.common.network.FrameAccumulator;
-import io.barnabas.common.network.FrameMemory;
+import io.barnabas.server.network.frame.FrameAccumulator;
+import io.barnabas.server.network.frame.FrameMemory;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.barnabas.server.network.memory;
 
-import io.barnabas.common.network.FrameAccumulator;
+import io.barnabas.server.network.frame.FrameAccumulator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;

@@ -2,11 +2,11 @@ package io.barnabas.server.security.listener;
 
 import io.barnabas.common.security.scram.ScramCredential;
 import io.barnabas.common.security.scram.ScramMechanism;
-import io.barnabas.common.security.scram.ScramServer.Account;
 import io.barnabas.coordination.ConfigStore;
 import io.barnabas.coordination.ConfigStore.ConfigChangeListener;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Sanitizer;
+import io.barnabas.server.security.mechanism.ScramServer.Account;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -2,8 +2,8 @@ package io.barnabas.server.security.oauth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.common.security.sasl.AbstractSaslServer;
-import io.barnabas.common.security.sasl.LoginRefusedException;
+import io.barnabas.server.security.mechanism.AbstractSaslServer;
+import io.barnabas.server.security.mechanism.LoginRefusedException;
 import javax.security.sasl.SaslException;
 
 /** The server's side of OAUTHBEARER: one message with a token, and a response in JSON if it is refused. */

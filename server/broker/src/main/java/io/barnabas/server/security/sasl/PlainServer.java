@@ -2,8 +2,8 @@ package io.barnabas.server.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.common.security.sasl.AbstractSaslServer;
-import io.barnabas.common.security.sasl.LoginRefusedException;
+import io.barnabas.server.security.mechanism.AbstractSaslServer;
+import io.barnabas.server.security.mechanism.LoginRefusedException;
 import java.security.MessageDigest;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package io.barnabas.feature.transaction.rules;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.common.record.TransactionVersion;
+import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorClock;
 import io.barnabas.coordinator.common.CoordinatorLog;
 import io.barnabas.coordinator.common.CoordinatorMemory;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.network.FrameAccumulator;
-import io.barnabas.common.network.FrameGuard;
-import io.barnabas.common.network.FrameMemory;
+import io.barnabas.server.network.frame.FrameAccumulator;
+import io.barnabas.server.network.frame.FrameGuard;
+import io.barnabas.server.network.frame.FrameMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;

@@ -3,7 +3,6 @@ package io.barnabas.tests.contract.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.MetadataVersion;
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.config.ConfigKey;
@@ -13,6 +12,7 @@ import io.barnabas.common.config.Password;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.BarnabasConfigs;
 import io.barnabas.server.config.keys.BrokerConfigDef;
+import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import io.barnabas.tests.contract.RootLocale;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.barnabas.common.acl;
+package io.barnabas.acl;
 
 import static io.barnabas.common.acl.AclOperation.ALL;
 import static io.barnabas.common.acl.AclOperation.READ;
@@ -12,7 +12,17 @@ import static io.barnabas.common.acl.ResourceType.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.acl.AclDecision.Outcome;
+import io.barnabas.acl.AclDecision.Outcome;
+import io.barnabas.common.acl.AccessControlEntry;
+import io.barnabas.common.acl.AccessControlEntryFilter;
+import io.barnabas.common.acl.AclBinding;
+import io.barnabas.common.acl.AclBindingFilter;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.AclPermissionType;
+import io.barnabas.common.acl.PatternType;
+import io.barnabas.common.acl.ResourcePattern;
+import io.barnabas.common.acl.ResourcePatternFilter;
+import io.barnabas.common.acl.ResourceType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

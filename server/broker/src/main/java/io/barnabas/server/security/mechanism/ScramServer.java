@@ -1,8 +1,11 @@
-package io.barnabas.common.security.scram;
+package io.barnabas.server.security.mechanism;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.common.security.sasl.AbstractSaslServer;
+import io.barnabas.common.security.scram.ScramCredential;
+import io.barnabas.common.security.scram.ScramFields;
+import io.barnabas.common.security.scram.ScramFormulas;
+import io.barnabas.common.security.scram.ScramMechanism;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;

@@ -1,4 +1,4 @@
-package io.barnabas.common.acl;
+package io.barnabas.acl;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.barnabas.common.network;
+package io.barnabas.startup;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,5 +1,6 @@
-package io.barnabas.common.acl;
+package io.barnabas.acl;
 
+import io.barnabas.common.acl.AccessControlEntry;
 import java.util.function.Supplier;
 
 /**

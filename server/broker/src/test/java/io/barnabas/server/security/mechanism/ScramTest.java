@@ -1,4 +1,4 @@
-package io.barnabas.common.security.scram;
+package io.barnabas.server.security.mechanism;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -7,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.security.scram.ScramServer.Account;
-import io.barnabas.common.security.scram.ScramServer.Credentials;
+import io.barnabas.common.security.scram.ScramClient;
+import io.barnabas.common.security.scram.ScramCredential;
+import io.barnabas.common.security.scram.ScramFormulas;
+import io.barnabas.common.security.scram.ScramMechanism;
+import io.barnabas.server.security.mechanism.ScramServer.Account;
+import io.barnabas.server.security.mechanism.ScramServer.Credentials;
 import java.util.Base64;
 import java.util.Map;
 import javax.security.auth.callback.CallbackHandler;

@@ -1,5 +1,9 @@
-package io.barnabas.common.acl;
+package io.barnabas.acl;
 
+import io.barnabas.common.acl.AccessControlEntry;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.AclPermissionType;
+import io.barnabas.common.acl.ResourcePattern;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package io.barnabas.common.network;
+package io.barnabas.server.network.frame;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package io.barnabas.common.acl;
+package io.barnabas.acl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,7 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.acl.AclDecision.Outcome;
+import io.barnabas.acl.AclDecision.Outcome;
+import io.barnabas.common.acl.AccessControlEntry;
+import io.barnabas.common.acl.AclBinding;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.AclPermissionType;
+import io.barnabas.common.acl.PatternType;
+import io.barnabas.common.acl.ResourcePattern;
+import io.barnabas.common.acl.ResourceType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,10 @@
-package io.barnabas.common.acl;
+package io.barnabas.acl;
 
+import io.barnabas.common.acl.AccessControlEntry;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.AclPermissionType;
+import io.barnabas.common.acl.PatternType;
+import io.barnabas.common.acl.ResourcePattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.barnabas.common.network;
+package io.barnabas.server.network.frame;
 
 /** A peer announced a frame length that is negative or above the limit. The rest of the stream cannot be read. */
 public final class InvalidFrameException extends RuntimeException {

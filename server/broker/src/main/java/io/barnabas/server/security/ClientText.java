@@ -1,4 +1,4 @@
-package io.barnabas.common;
+package io.barnabas.server.security;
 
 /** Bounds the names that clients choose, where the broker keeps them after the request. */
 public final class ClientText {

@@ -1,4 +1,4 @@
-package io.barnabas.common.network;
+package io.barnabas.server.network.frame;
 
 /** Grants memory for the frames of one connection. It is called on that connection's thread. */
 public interface FrameMemory {

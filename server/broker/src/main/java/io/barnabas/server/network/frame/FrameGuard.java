@@ -1,4 +1,4 @@
-package io.barnabas.common.network;
+package io.barnabas.server.network.frame;
 
 import io.netty.buffer.ByteBuf;
 

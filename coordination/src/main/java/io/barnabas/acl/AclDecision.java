@@ -1,4 +1,6 @@
-package io.barnabas.common.acl;
+package io.barnabas.acl;
+
+import io.barnabas.common.acl.AclBinding;
 
 /**
  * The result of checking one operation of a client against the ACLs.

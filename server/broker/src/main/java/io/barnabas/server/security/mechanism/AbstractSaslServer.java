@@ -1,4 +1,4 @@
-package io.barnabas.common.security.sasl;
+package io.barnabas.server.security.mechanism;
 
 import javax.security.sasl.SaslServer;
 

@@ -1,6 +1,13 @@
-package io.barnabas.common.acl;
+package io.barnabas.acl;
 
-import io.barnabas.common.acl.AclDecision.Outcome;
+import io.barnabas.acl.AclDecision.Outcome;
+import io.barnabas.common.acl.AccessControlEntry;
+import io.barnabas.common.acl.AclBinding;
+import io.barnabas.common.acl.AclBindingFilter;
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.AclPermissionType;
+import io.barnabas.common.acl.ResourcePattern;
+import io.barnabas.common.acl.ResourceType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;

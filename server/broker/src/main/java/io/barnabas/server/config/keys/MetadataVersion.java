@@ -1,4 +1,4 @@
-package io.barnabas.common;
+package io.barnabas.server.config.keys;
 
 import java.util.Optional;
 

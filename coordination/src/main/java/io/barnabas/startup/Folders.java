@@ -1,4 +1,4 @@
-package io.barnabas.common.config;
+package io.barnabas.startup;
 
 import java.io.IOException;
 import java.nio.file.Path;

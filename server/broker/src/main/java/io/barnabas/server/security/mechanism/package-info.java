@@ -1,0 +1,5 @@
+/** The server's side of a SASL exchange, which every mechanism builds on, and that of SCRAM. */
+@NullMarked
+package io.barnabas.server.security.mechanism;
+
+import org.jspecify.annotations.NullMarked;
