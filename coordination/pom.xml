@@ -92,7 +92,6 @@
               <includes>
                 <include>io/barnabas/coordination/memory/*</include>
                 <include>io/barnabas/coordination/ControllerConfigs.class</include>
-                <include>io/barnabas/metadata/ReportedLinks.class</include>
               </includes>
             </configuration>
           </execution>

@@ -2,7 +2,7 @@
 @import io.barnabas.console.brokers.RestartChecks
 @import io.barnabas.console.page.Commands
 @import io.barnabas.console.page.Format
-@import io.barnabas.metadata.RestartReport.Verdict
+@import io.barnabas.diagnosis.RestartReport.Verdict
 @import io.barnabas.metadata.RollingRestartLease
 @param RestartChecks.Result result
 @param User user

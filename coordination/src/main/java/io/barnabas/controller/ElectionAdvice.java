@@ -1,7 +1,7 @@
 package io.barnabas.controller;
 
+import io.barnabas.diagnosis.LeaderlessPartition;
 import io.barnabas.metadata.EligibleReplicas;
-import io.barnabas.metadata.LeaderlessPartition;
 import io.barnabas.metadata.LogEnd;
 import java.util.ArrayList;
 import java.util.List;

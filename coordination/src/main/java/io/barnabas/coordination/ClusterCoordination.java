@@ -2,11 +2,11 @@ package io.barnabas.coordination;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.diagnosis.LeaderlessPartition;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.BrokerStart;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.metadata.LeaderAndIsr;
-import io.barnabas.metadata.LeaderlessPartition;
 import io.barnabas.metadata.PartitionImage;
 import java.util.List;
 import java.util.Map;

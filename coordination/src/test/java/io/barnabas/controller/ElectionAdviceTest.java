@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.diagnosis.LeaderlessPartition;
+import io.barnabas.diagnosis.LeaderlessPartition.Stored;
 import io.barnabas.metadata.EligibleReplicas;
-import io.barnabas.metadata.LeaderlessPartition;
-import io.barnabas.metadata.LeaderlessPartition.Stored;
 import io.barnabas.metadata.LogEnd;
 import java.util.List;
 import java.util.Set;

@@ -9,7 +9,7 @@ import io.barnabas.common.metrics.Timer;
 import io.barnabas.controller.ClusterCounts;
 import io.barnabas.controller.ControllerEvent;
 import io.barnabas.controller.ControllerRecord;
-import io.barnabas.metadata.ProblemGauge;
+import io.barnabas.diagnosis.ProblemGauge;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -5,7 +5,7 @@ import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.store.StoredElections;
 import io.barnabas.coordination.znode.ClusterIdZNode;
-import io.barnabas.metadata.LeaderlessPartition;
+import io.barnabas.diagnosis.LeaderlessPartition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.barnabas.server;
 import io.barnabas.common.Time;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.security.tls.WatchedCertificate;
-import io.barnabas.metadata.LeaderlessPartition;
+import io.barnabas.diagnosis.LeaderlessPartition;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.request.BrokerCallers.Caller;
 import io.barnabas.server.request.SlowRequest;

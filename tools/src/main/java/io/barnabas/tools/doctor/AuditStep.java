@@ -4,7 +4,7 @@ import io.barnabas.common.message.DescribeAuditLogRequestData;
 import io.barnabas.common.message.DescribeAuditLogResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.AuditLogs;
+import io.barnabas.diagnosis.AuditLogs;
 
 /** Reports whether the brokers write an audit log, and whether it has gaps. */
 final class AuditStep implements Step {

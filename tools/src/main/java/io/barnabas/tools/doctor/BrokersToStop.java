@@ -7,7 +7,7 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.SchemaException;
-import io.barnabas.metadata.ReportedProblem;
+import io.barnabas.diagnosis.ReportedProblem;
 import io.barnabas.tools.Report;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.barnabas.tools.doctor;
 
 import io.barnabas.coordination.zookeeper.ClusterSnapshot;
 import io.barnabas.coordination.zookeeper.ClusterSnapshot.Partition;
+import io.barnabas.diagnosis.Redundancy;
+import io.barnabas.diagnosis.Redundancy.Outage;
 import io.barnabas.metadata.ConfigEntity;
-import io.barnabas.metadata.Redundancy;
-import io.barnabas.metadata.Redundancy.Outage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,7 @@ import io.barnabas.common.protocol.SchemaException;
 import io.barnabas.controller.ElectionAdvice;
 import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.zookeeper.ZooKeeperElections;
-import io.barnabas.metadata.LeaderlessPartition;
+import io.barnabas.diagnosis.LeaderlessPartition;
 import io.barnabas.metadata.LogEnd;
 import java.io.IOException;
 import java.util.ArrayList;

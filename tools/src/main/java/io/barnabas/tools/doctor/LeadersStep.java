@@ -11,7 +11,7 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.SchemaException;
-import io.barnabas.metadata.LeaderProbe;
+import io.barnabas.diagnosis.LeaderProbe;
 import io.barnabas.tools.doctor.Finding.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -24,7 +24,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.SchemaException;
-import io.barnabas.metadata.TierProblems;
+import io.barnabas.diagnosis.TierProblems;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.tools.Report;

@@ -13,7 +13,7 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.SchemaException;
-import io.barnabas.metadata.Redundancy;
+import io.barnabas.diagnosis.Redundancy;
 import io.barnabas.tools.doctor.Finding.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.barnabas.tools.restart;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.RestartReport;
+import io.barnabas.diagnosis.RestartReport;
 import io.barnabas.metadata.RollingRestartLease;
 import io.barnabas.tools.TerseException;
 import java.util.List;

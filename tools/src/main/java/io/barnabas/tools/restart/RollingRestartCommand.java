@@ -11,7 +11,7 @@ import io.barnabas.common.message.DescribeRestartsResponseData.RegisteredBroker;
 import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.RestartReport;
+import io.barnabas.diagnosis.RestartReport;
 import io.barnabas.metadata.RollingRestartLease;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TerseException;

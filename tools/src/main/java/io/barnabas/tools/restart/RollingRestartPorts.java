@@ -3,7 +3,7 @@ package io.barnabas.tools.restart;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.protocol.ApiException;
-import io.barnabas.metadata.RestartReport;
+import io.barnabas.diagnosis.RestartReport;
 import io.barnabas.metadata.RollingRestartLease;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.barnabas.common.message.AlterRollRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.RestartReport;
+import io.barnabas.diagnosis.RestartReport;
 import io.barnabas.metadata.RollingRestartLease;
 import io.barnabas.tools.TerseException;
 import java.io.File;

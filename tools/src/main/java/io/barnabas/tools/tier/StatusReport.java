@@ -17,7 +17,7 @@ import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.BrokerResponses;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.TierProblems;
+import io.barnabas.diagnosis.TierProblems;
 import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;

@@ -14,7 +14,7 @@ import io.barnabas.clients.admin.NewTopic;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.TierProblems;
+import io.barnabas.diagnosis.TierProblems;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
 import io.barnabas.server.handler.NewTopics;

@@ -32,7 +32,7 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.ProblemKind;
+import io.barnabas.diagnosis.ProblemKind;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.tools.ScriptedBroker;
 import java.io.ByteArrayOutputStream;

@@ -6,7 +6,7 @@ import io.barnabas.common.message.DescribeRestartsResponseData;
 import io.barnabas.common.message.DescribeRestartsResponseData.RegisteredBroker;
 import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.RestartReport;
+import io.barnabas.diagnosis.RestartReport;
 import io.barnabas.metadata.RollingRestartLease;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,10 +4,10 @@ import io.barnabas.common.message.DescribeRestartsResponseData.AffectedPartition
 import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
 import io.barnabas.coordination.RestartStore.Partition;
 import io.barnabas.coordination.RestartStore.Snapshot;
+import io.barnabas.diagnosis.Redundancy;
+import io.barnabas.diagnosis.Redundancy.Outage;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.PartitionImage;
-import io.barnabas.metadata.Redundancy;
-import io.barnabas.metadata.Redundancy.Outage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.coordination.LinkFailure;
-import io.barnabas.metadata.ProblemKind;
+import io.barnabas.diagnosis.ProblemKind;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

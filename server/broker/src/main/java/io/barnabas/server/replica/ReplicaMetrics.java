@@ -2,7 +2,7 @@ package io.barnabas.server.replica;
 
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
-import io.barnabas.metadata.ProblemGauge;
+import io.barnabas.diagnosis.ProblemGauge;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Offline;
 import io.barnabas.server.metrics.PartitionMetric;

@@ -2,7 +2,7 @@ package io.barnabas.console.brokers;
 
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
-import io.barnabas.metadata.ProblemKind;
+import io.barnabas.diagnosis.ProblemKind;
 import java.util.List;
 import java.util.stream.Collectors;
 

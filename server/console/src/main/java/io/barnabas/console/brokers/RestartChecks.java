@@ -5,7 +5,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.message.DescribeRestartsRequestData;
 import io.barnabas.common.message.DescribeRestartsResponseData;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.metadata.RestartReport;
+import io.barnabas.diagnosis.RestartReport;
 import io.barnabas.server.link.BrokerClient;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

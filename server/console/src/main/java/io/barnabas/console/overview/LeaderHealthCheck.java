@@ -3,7 +3,7 @@ package io.barnabas.console.overview;
 import io.barnabas.common.Time;
 import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsResponseData;
-import io.barnabas.metadata.LeaderProbe;
+import io.barnabas.diagnosis.LeaderProbe;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;

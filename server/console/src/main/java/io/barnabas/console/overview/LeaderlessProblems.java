@@ -6,7 +6,7 @@ import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
 import io.barnabas.controller.ElectionAdvice;
-import io.barnabas.metadata.LeaderlessPartition;
+import io.barnabas.diagnosis.LeaderlessPartition;
 import io.barnabas.metadata.LogEnd;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;

@@ -7,7 +7,7 @@ import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Problem;
-import io.barnabas.metadata.LeaderProbe;
+import io.barnabas.diagnosis.LeaderProbe;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.barnabas.console.page;
 
-import io.barnabas.metadata.ProblemKind;
-import io.barnabas.metadata.ReportedProblem;
+import io.barnabas.diagnosis.ProblemKind;
+import io.barnabas.diagnosis.ReportedProblem;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.barnabas.common.message.DescribeProblemsResponseData;
 import io.barnabas.common.message.DescribeProblemsResponseData.DescribedProblem;
 import io.barnabas.common.message.DescribeProblemsResponseData.ProblemExample;
-import io.barnabas.metadata.ProblemKind;
+import io.barnabas.diagnosis.ProblemKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

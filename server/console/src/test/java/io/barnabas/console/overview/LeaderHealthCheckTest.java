@@ -8,7 +8,7 @@ import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.cluster.FakeCluster;
-import io.barnabas.metadata.LeaderProbe.Failure;
+import io.barnabas.diagnosis.LeaderProbe.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

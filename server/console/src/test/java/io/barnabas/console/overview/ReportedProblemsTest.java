@@ -12,7 +12,7 @@ import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
-import io.barnabas.metadata.ProblemKind;
+import io.barnabas.diagnosis.ProblemKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

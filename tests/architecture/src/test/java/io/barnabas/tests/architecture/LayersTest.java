@@ -28,6 +28,7 @@ class LayersTest {
         "io.barnabas.common.record..",
         "io.barnabas.acl..",
         "io.barnabas.metadata..",
+        "io.barnabas.diagnosis..",
         "io.barnabas.controller..",
         "io.barnabas.balancer..",
         "io.barnabas.feature.*.rules..",
@@ -159,7 +160,13 @@ class LayersTest {
                 .check(product);
         noClasses()
                 .that()
-                .resideInAnyPackage("io.barnabas.coordination..", "io.barnabas.controller..", "io.barnabas.metadata..")
+                .resideInAnyPackage(
+                        "io.barnabas.coordination..",
+                        "io.barnabas.controller..",
+                        "io.barnabas.metadata..",
+                        "io.barnabas.diagnosis..",
+                        "io.barnabas.acl..",
+                        "io.barnabas.startup..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.barnabas.server..", "io.barnabas.storage..", "io.barnabas.partition..")

@@ -1,8 +1,8 @@
 package io.barnabas.feature.tier.store;
 
 import io.barnabas.coordination.znode.TierStoreZNode;
+import io.barnabas.diagnosis.TierProblems;
 import io.barnabas.feature.tier.store.StoreCalls.Watch;
-import io.barnabas.metadata.TierProblems;
 import io.barnabas.storage.tier.BuiltInStore;
 import java.io.IOException;
 import java.util.OptionalLong;

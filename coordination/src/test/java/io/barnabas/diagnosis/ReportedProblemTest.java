@@ -1,4 +1,4 @@
-package io.barnabas.metadata;
+package io.barnabas.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

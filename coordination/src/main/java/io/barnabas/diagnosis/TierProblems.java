@@ -1,4 +1,4 @@
-package io.barnabas.metadata;
+package io.barnabas.diagnosis;
 
 import io.barnabas.common.Quantities;
 import io.barnabas.common.message.DescribeProblemsResponseData;

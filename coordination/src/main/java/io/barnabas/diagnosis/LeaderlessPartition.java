@@ -1,6 +1,7 @@
-package io.barnabas.metadata;
+package io.barnabas.diagnosis;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.metadata.EligibleReplicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

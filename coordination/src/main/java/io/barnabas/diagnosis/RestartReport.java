@@ -1,4 +1,4 @@
-package io.barnabas.metadata;
+package io.barnabas.diagnosis;
 
 import static io.barnabas.common.Quantities.count;
 
@@ -6,6 +6,8 @@ import io.barnabas.common.message.DescribeRestartsResponseData;
 import io.barnabas.common.message.DescribeRestartsResponseData.AffectedPartition;
 import io.barnabas.common.message.DescribeRestartsResponseData.RegisteredBroker;
 import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
+import io.barnabas.metadata.BrokerRegistration;
+import io.barnabas.metadata.RollingRestartLease;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
