@@ -18,7 +18,7 @@ import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
 import io.barnabas.storage.log.LogConfigKeys;
-import io.barnabas.tools.backup.NewCluster;
+import io.barnabas.tools.zookeeperbackup.NewCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.barnabas.server.config.PropertiesFile;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.Tool;
-import io.barnabas.tools.backup.NewCluster;
+import io.barnabas.tools.zookeeperbackup.NewCluster;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,4 +1,4 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;

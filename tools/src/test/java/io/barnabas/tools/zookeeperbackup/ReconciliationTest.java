@@ -1,11 +1,11 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
-import static io.barnabas.tools.backup.Fixtures.CLUSTER;
-import static io.barnabas.tools.backup.Fixtures.ID;
-import static io.barnabas.tools.backup.Fixtures.NO_RECORDS;
-import static io.barnabas.tools.backup.Fixtures.SETTINGS;
-import static io.barnabas.tools.backup.Fixtures.log;
-import static io.barnabas.tools.backup.Fixtures.on;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.CLUSTER;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.ID;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.NO_RECORDS;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.SETTINGS;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.log;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -41,7 +41,7 @@ import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.TopicConfigs;
 import io.barnabas.tools.TerseException;
-import io.barnabas.tools.backup.RestorePlan.Finding;
+import io.barnabas.tools.zookeeperbackup.RestorePlan.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
-import static io.barnabas.tools.backup.Fixtures.CLUSTER;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.CLUSTER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

@@ -1,7 +1,7 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
-import static io.barnabas.tools.backup.Fixtures.log;
-import static io.barnabas.tools.backup.Fixtures.on;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.log;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.on;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

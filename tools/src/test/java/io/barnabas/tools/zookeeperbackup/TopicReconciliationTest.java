@@ -1,9 +1,9 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
-import static io.barnabas.tools.backup.Fixtures.ID;
-import static io.barnabas.tools.backup.Fixtures.NO_RECORDS;
-import static io.barnabas.tools.backup.Fixtures.log;
-import static io.barnabas.tools.backup.Fixtures.on;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.ID;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.NO_RECORDS;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.log;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,7 +16,7 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import io.barnabas.storage.log.checkpoint.LeaderEpochCheckpoint.Line;
-import io.barnabas.tools.backup.RestorePlan.Finding;
+import io.barnabas.tools.zookeeperbackup.RestorePlan.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

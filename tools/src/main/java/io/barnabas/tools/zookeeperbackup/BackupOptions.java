@@ -1,4 +1,4 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;

@@ -1,9 +1,9 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
-import static io.barnabas.tools.backup.RestorePlan.Finding.EXPIRING;
-import static io.barnabas.tools.backup.RestorePlan.Finding.IN_DOUBT;
-import static io.barnabas.tools.backup.RestorePlan.Finding.NOT_REPEATED;
-import static io.barnabas.tools.backup.RestorePlan.Finding.WARNING;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.EXPIRING;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.IN_DOUBT;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.NOT_REPEATED;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.WARNING;
 
 import io.barnabas.balancer.BalancerState;
 import io.barnabas.balancer.Demotions;

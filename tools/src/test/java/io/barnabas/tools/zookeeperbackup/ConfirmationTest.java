@@ -1,9 +1,9 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
-import static io.barnabas.tools.backup.Fixtures.DAY_MS;
-import static io.barnabas.tools.backup.Fixtures.log;
-import static io.barnabas.tools.backup.Fixtures.on;
-import static io.barnabas.tools.backup.Fixtures.segment;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.DAY_MS;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.log;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.on;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.segment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

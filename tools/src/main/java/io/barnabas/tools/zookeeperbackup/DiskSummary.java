@@ -1,7 +1,7 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.barnabas.tools.backup.Inventory.Segment;
+import io.barnabas.tools.zookeeperbackup.Inventory.Segment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

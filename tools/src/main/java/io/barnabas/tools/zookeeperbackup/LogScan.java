@@ -1,4 +1,4 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.partitioningBy;

@@ -1,4 +1,4 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
 import static io.barnabas.storage.log.LogConfigKeys.CLEANUP_POLICY;
 import static io.barnabas.storage.log.LogConfigKeys.MIN_CLEANABLE_DIRTY_RATIO;

@@ -1,4 +1,4 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;

@@ -1,4 +1,4 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.common.TopicPartition;

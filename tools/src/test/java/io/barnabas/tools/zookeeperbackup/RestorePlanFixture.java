@@ -1,7 +1,7 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
-import static io.barnabas.tools.backup.Fixtures.CLUSTER;
-import static io.barnabas.tools.backup.Fixtures.SETTINGS;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.CLUSTER;
+import static io.barnabas.tools.zookeeperbackup.Fixtures.SETTINGS;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

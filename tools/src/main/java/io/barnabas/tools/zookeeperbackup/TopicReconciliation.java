@@ -1,19 +1,19 @@
-package io.barnabas.tools.backup;
+package io.barnabas.tools.zookeeperbackup;
 
-import static io.barnabas.tools.backup.RestorePlan.Finding.ADDED_PARTITIONS;
-import static io.barnabas.tools.backup.RestorePlan.Finding.BEHIND;
-import static io.barnabas.tools.backup.RestorePlan.Finding.DELETED_TOPIC;
-import static io.barnabas.tools.backup.RestorePlan.Finding.DIVERGED;
-import static io.barnabas.tools.backup.RestorePlan.Finding.EMPTY;
-import static io.barnabas.tools.backup.RestorePlan.Finding.ENCRYPTED;
-import static io.barnabas.tools.backup.RestorePlan.Finding.MOVED;
-import static io.barnabas.tools.backup.RestorePlan.Finding.NEW_TOPIC;
-import static io.barnabas.tools.backup.RestorePlan.Finding.NOT_REPEATED;
-import static io.barnabas.tools.backup.RestorePlan.Finding.REPLACED_TOPIC;
-import static io.barnabas.tools.backup.RestorePlan.Finding.TIERED;
-import static io.barnabas.tools.backup.RestorePlan.Finding.UNTIERED;
-import static io.barnabas.tools.backup.RestorePlan.Finding.WAITING;
-import static io.barnabas.tools.backup.RestorePlan.Finding.WARNING;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.ADDED_PARTITIONS;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.BEHIND;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.DELETED_TOPIC;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.DIVERGED;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.EMPTY;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.ENCRYPTED;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.MOVED;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.NEW_TOPIC;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.NOT_REPEATED;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.REPLACED_TOPIC;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.TIERED;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.UNTIERED;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.WAITING;
+import static io.barnabas.tools.zookeeperbackup.RestorePlan.Finding.WARNING;
 
 import io.barnabas.common.Quantities;
 import io.barnabas.common.TopicPartition;
