@@ -83,7 +83,7 @@ fi
 case $name in
   connect) build_own_jars client/connect plugins/barnabas || exit 1 ;;
   plugins) build_own_jars server/plugins adapters || exit 1 ;;
-  s3) build_own_jars server/tier tier || exit 1 ;;
+  s3) build_own_jars server/s3 tier || exit 1 ;;
   sql) build_own_jars client/sql sql || exit 1 ;;
 esac
 for root in "$base_dir" "$user_dir"; do

@@ -18,7 +18,7 @@
     <module>storage</module>
     <module>broker</module>
     <module>plugins</module>
-    <module>tier</module>
+    <module>s3</module>
     <module>http</module>
     <module>console</module>
     <module>schema-registry</module>

@@ -181,7 +181,7 @@
               <outputDirectory>${project.build.directory}/libs/tier</outputDirectory>
               <resources>
                 <resource>
-                  <directory>${project.basedir}/../../server/tier/target/plugin</directory>
+                  <directory>${project.basedir}/../../server/s3/target/plugin</directory>
                 </resource>
               </resources>
             </configuration>
