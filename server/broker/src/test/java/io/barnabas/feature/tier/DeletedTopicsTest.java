@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.barnabas.common.Samples;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -197,6 +198,22 @@ class DeletedTopicsTest {
         // Then
         assertEquals(List.of(), store.offsets());
         assertEquals(0, markers());
+    }
+
+    @Test
+    void shouldMarkADeletionAsTheSampleDoes() throws IOException {
+        // Given
+        Path sample = Samples.FIRST.path("log-dir/elOYN42kRlS61dH51BLlOg-1.tier-deletion");
+        broker.topicId = Uuid.fromString("elOYN42kRlS61dH51BLlOg");
+        broker.elect(1, 0);
+        broker.cluster.elect(-1);
+
+        // When
+        broker.deleteTopic();
+        broker.rounds(1);
+
+        // Then
+        assertEquals(Files.readString(sample), Files.readString(dir.resolve(sample.getFileName())));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
@@ -20,19 +21,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compiles the Java programs of {@code scripts/bench}, which belong to no module. The benchmark runs each as a single source
- * file, so each is compiled alone. The test runs after packaging, which gathers the jars.
+ * Compiles the Java programs of {@code scripts/bench} and {@code scripts/format-samples}, which belong to no module.
+ * Each runs as a single source file, so each is compiled alone. The test runs after packaging, which gathers the jars.
  */
 @Tag("slow")
 class BenchmarkSourcesIT {
     private static final Path FOLDER = Sources.top().resolve("scripts/benchmark");
+    private static final String SAMPLES = "../FormatSamples.java";
     private static final String OURS = "scripts/distribution";
     private static final String KAFKA_3 = "tests/apache-kafka";
     private static final String KAFKA_4 = "tests/apache-kafka/4.4.0";
 
     static List<String> programs() throws IOException {
-        return Sources.below(FOLDER).stream()
-                .map(file -> file.getFileName().toString())
+        return Stream.concat(
+                        Sources.below(FOLDER).stream()
+                                .map(file -> file.getFileName().toString()),
+                        Stream.of(SAMPLES))
                 .filter(name -> name.endsWith(".java"))
                 .toList();
     }
@@ -40,7 +44,7 @@ class BenchmarkSourcesIT {
     /** The modules whose jars the benchmark's Python puts on the class path of a program. */
     private static List<String> modules(String program) {
         return switch (program) {
-            case "PlannerTime.java", "StoppedZnodes.java", "StubBrokers.java" -> List.of(OURS);
+            case "PlannerTime.java", "StoppedZnodes.java", "StubBrokers.java", SAMPLES -> List.of(OURS);
             case "ClientLoad.java" -> List.of(OURS, KAFKA_3);
             case "ConsumerGroupLoad.java", "ShareGroupLoad.java", "TransactionLoad.java" -> List.of(KAFKA_4);
             default -> List.of(KAFKA_3);

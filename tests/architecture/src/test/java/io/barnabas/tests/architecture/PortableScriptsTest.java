@@ -22,6 +22,7 @@ class PortableScriptsTest {
             "config/kubernetes", // runs in our image
             "scripts/container", // runs in our image
             "scripts/check-steadiness", // needs Debian's users and locales
+            "scripts/format-samples", // needs the ss of Linux
             "scripts/release", // chooses between sha256sum and shasum itself
             "scripts/distribution/stage-repository.sh"); // a part of scripts/release
 
