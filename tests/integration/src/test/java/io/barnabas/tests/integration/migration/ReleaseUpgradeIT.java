@@ -46,8 +46,13 @@ class ReleaseUpgradeIT {
     @Test
     void shouldRollTheOldestReleaseToThisBuildAndBack() {
         Path released = ReleasedBuild.home();
-        try (KeyedCluster keyed =
-                new KeyedCluster(work, "min.insync.replicas=2", "offsets.topic.replication.factor=3")) {
+        String[] settings = {
+            "min.insync.replicas=2",
+            "offsets.topic.replication.factor=3",
+            "transaction.state.log.replication.factor=3",
+            "transaction.state.log.min.isr=2"
+        };
+        try (KeyedCluster keyed = new KeyedCluster(work, settings)) {
             // Given
             BrokerCluster cluster = logs.of(keyed.brokers);
             cluster.brokers().forEach(broker -> broker.setInstallation(released));
