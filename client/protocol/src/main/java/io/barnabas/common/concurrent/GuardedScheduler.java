@@ -4,6 +4,7 @@ import io.barnabas.common.Failures;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A scheduler with daemon threads that passes the failures of its {@link Runnable}s to {@link Failures}. A periodic task
@@ -11,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GuardedScheduler extends ScheduledThreadPoolExecutor implements ThreadRules.Serial {
     /** Not volatile, because a thread only compares it with itself. */
-    private Thread worker;
+    private @Nullable Thread worker;
 
     /**
      * Creates a scheduler with this many threads.

@@ -2,7 +2,4 @@
  * Cuts frames out of a stream. A frame is a 4-byte big-endian length and that many bytes. Its buffer grows
  * with the bytes that have arrived, never with the length that a peer announces.
  */
-@NullMarked
 package io.barnabas.server.network.frame;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,2 @@
 /** The server's side of a SASL exchange, which every mechanism builds on, and that of SCRAM. */
-@NullMarked
 package io.barnabas.server.security.mechanism;
-
-import org.jspecify.annotations.NullMarked;
