@@ -9,6 +9,7 @@ import io.barnabas.registry.config.Listener;
 import io.barnabas.registry.config.RegistryConfig;
 import io.barnabas.registry.election.Election;
 import io.barnabas.registry.service.SchemaTexts;
+import io.barnabas.registry.service.Schemas;
 import io.barnabas.registry.service.Settings;
 import io.barnabas.registry.storage.Store;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public final class RestApi implements AutoCloseable {
                 config.validatesAvroDefaults(),
                 config.modesCanChange());
         SchemaTexts texts = new SchemaTexts(store);
-        new SchemaRoutes(store, settings, new SchemaView(texts)).addTo(router);
+        new SchemaRoutes(store, settings, new SchemaView(texts, new Schemas(store))).addTo(router);
         new SubjectRoutes(store, settings, texts, leader).addTo(router);
         new SettingRoutes(settings, leader).addTo(router);
     }

@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /** Converts schemas from and to the JSON of requests and responses. */
 final class SchemaJson {
@@ -158,16 +159,16 @@ final class SchemaJson {
     }
 
     /** A version with all that is known about it. */
-    static ObjectNode of(SchemaVersion version) {
+    static ObjectNode of(SchemaVersion version, UUID guid) {
         return object().put("subject", version.subject().toString())
                 .put("version", version.version())
                 .put("id", version.id())
-                .setAll(withoutSubject(version));
+                .setAll(withoutSubject(version, guid));
     }
 
-    static ObjectNode withoutSubject(SchemaVersion version) {
+    static ObjectNode withoutSubject(SchemaVersion version, UUID guid) {
         Content content = version.content();
-        ObjectNode json = object().put("guid", version.guid().toString());
+        ObjectNode json = object().put("guid", guid.toString());
         if (!content.type().equals(AVRO)) {
             json.put("schemaType", content.type());
         }

@@ -76,7 +76,7 @@ final class SchemaRoutes {
         found.removeIf(
                 version -> !ruleType.isEmpty() && !version.content().contract().hasRuleOfType(ruleType));
         for (SchemaVersion version : call.page(found)) {
-            ObjectNode element = SchemaJson.of(version);
+            ObjectNode element = SchemaJson.of(version, schemas.guidOf(version));
             aliases.getOrDefault(version.subject(), List.of())
                     .forEach(alias -> element.withArrayProperty("aliases").add(alias.toString()));
             json.add(element);
@@ -114,7 +114,8 @@ final class SchemaRoutes {
 
     private List<SchemaVersion> versionsOfGuid(Call call) {
         String text = call.arguments().get(0);
-        return schemas.byGuid(Guids.parse(text).orElseThrow(() -> RegistryException.schemaNotFound(text)));
+        return schemas.byGuid(
+                Guids.parse(text).orElseThrow(() -> RegistryException.schemaNotFound(text)), call.subject(""));
     }
 
     private ApiResponse byGuid(Call call) {

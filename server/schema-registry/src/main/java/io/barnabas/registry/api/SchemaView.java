@@ -4,15 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.registry.model.Content;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.service.SchemaTexts;
+import io.barnabas.registry.service.Schemas;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.protobuf.ProtobufSchema;
 import java.util.List;
-import java.util.function.Function;
+import java.util.UUID;
+import java.util.function.BiFunction;
 
 /** Shows a stored schema as the parameters {@code format}, {@code referenceFormat} and {@code findTags} ask. */
-record SchemaView(SchemaTexts texts) {
+record SchemaView(SchemaTexts texts, Schemas schemas) {
     /** Returns the schema's text in the requested format, or as it is stored if its type has no such format. */
     String text(Call call, SchemaVersion version) {
         Content stored = version.content();
@@ -28,9 +30,10 @@ record SchemaView(SchemaTexts texts) {
      *
      * @param fields chooses the fields of the answer
      */
-    ObjectNode json(Call call, SchemaVersion version, Function<SchemaVersion, ObjectNode> fields) {
+    ObjectNode json(Call call, SchemaVersion version, BiFunction<SchemaVersion, UUID, ObjectNode> fields) {
         boolean qualifies = call.request().parameter("referenceFormat").equals("qualified");
-        ObjectNode json = fields.apply(qualifies ? qualified(version) : version).put("schema", text(call, version));
+        ObjectNode json = fields.apply(qualifies ? qualified(version) : version, schemas.guidOf(version))
+                .put("schema", text(call, version));
         List<String> wanted = call.parameters("findTags");
         return wanted.isEmpty()
                 ? json

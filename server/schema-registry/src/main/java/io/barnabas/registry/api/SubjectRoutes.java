@@ -35,7 +35,7 @@ final class SubjectRoutes {
         this.settings = settings;
         this.schemas = new Schemas(store);
         this.registrations = new Registrations(store, settings, texts);
-        this.view = new SchemaView(texts);
+        this.view = new SchemaView(texts, schemas);
         this.deletions = new Deletions(store);
         this.leader = leader;
     }
@@ -158,7 +158,7 @@ final class SubjectRoutes {
         return ApiResponse.json(
                 version.content().contract().equals(Contract.NONE)
                                 && schema.tags().isEmpty()
-                        ? json.put("guid", version.guid().toString())
+                        ? json.put("guid", schemas.guidOf(version).toString())
                         : json.put("version", version.version())
                                 .setAll(view.json(call, version, SchemaJson::withoutSubject)));
     }

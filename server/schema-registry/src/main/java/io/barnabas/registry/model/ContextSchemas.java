@@ -30,10 +30,16 @@ final class ContextSchemas {
                 ? version.withContent(same.get(0).content())
                 : version;
         same.add(added);
-        byGuid.computeIfAbsent(added.guid(), guid -> new ArrayList<>(1)).add(added);
+        for (UUID guid : added.guids().all()) {
+            byGuid.computeIfAbsent(guid, key -> new ArrayList<>(1)).add(added);
+        }
         versions.put(version.version(), added);
         ids.putIfAbsent(added.content(), added.id());
-        maxId = Math.max(maxId, added.id());
+        reserveIds(added.id());
+    }
+
+    void reserveIds(int upTo) {
+        maxId = Math.max(maxId, upTo);
     }
 
     void remove(String subject, int version) {
@@ -48,8 +54,10 @@ final class ContextSchemas {
     }
 
     private void unlink(SchemaVersion version) {
-        byGuid.get(version.guid()).remove(version);
-        byGuid.remove(version.guid(), List.of());
+        for (UUID guid : version.guids().all()) {
+            byGuid.get(guid).remove(version);
+            byGuid.remove(guid, List.of());
+        }
         List<SchemaVersion> same = byId.get(version.id());
         same.remove(version);
         if (same.isEmpty()) {

@@ -1,7 +1,6 @@
 package io.barnabas.registry.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,13 +23,14 @@ public final class RegistryState {
     private final Map<Subject, ObjectNode> configs = new HashMap<>();
     private final Map<Subject, Mode> modes = new HashMap<>();
     private final Set<String> declared = new HashSet<>();
+    private final Map<UUID, UUID> retired = new HashMap<>();
 
     public void put(SchemaVersion version) {
         contexts.computeIfAbsent(version.subject().context(), name -> new ContextSchemas())
                 .put(version);
     }
 
-    /** Forgets a version. Its id is not given again while this process runs. */
+    /** Forgets a version. Its id is not given again. */
     public void remove(Subject subject, int version) {
         context(subject).remove(subject.name(), version);
     }
@@ -150,13 +150,19 @@ public final class RegistryState {
                 .toList();
     }
 
-    /** The GUID of a new schema: the derived one, unless that names another schema, such as the same text of another type. */
-    public UUID guidFor(Subject subject, Content content) {
-        UUID guid = Guids.derive(subject, content);
-        while (!byGuid(guid).stream().allMatch(version -> version.content().equals(content))) {
-            guid = UUID.nameUUIDFromBytes(guid.toString().getBytes(StandardCharsets.UTF_8));
-        }
-        return guid;
+    /** Notes that the ids of a context have been given out, even if no version has them any more. */
+    public void reserveIds(String context, int upTo) {
+        contexts.computeIfAbsent(context, name -> new ContextSchemas()).reserveIds(upTo);
+    }
+
+    /** Notes that a GUID has named a schema with this fingerprint, even if no version has it any more. */
+    public void retire(UUID guid, UUID fingerprint) {
+        retired.put(guid, fingerprint);
+    }
+
+    /** The fingerprint of the removed schema that had a GUID. */
+    Optional<UUID> retired(UUID guid) {
+        return Optional.ofNullable(retired.get(guid));
     }
 
     /** Notes whether a context has a record of its own. Confluent's registry lists only those that do. */

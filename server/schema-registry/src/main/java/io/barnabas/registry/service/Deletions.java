@@ -54,7 +54,11 @@ public final class Deletions {
         }
         throwIfReferenced(state, version, permanently);
         List<Change> changes = new ArrayList<>();
-        changes.add(permanently ? Change.remove(version) : Change.put(version.deleted()));
+        if (permanently) {
+            remove(state, List.of(version), changes);
+        } else {
+            changes.add(Change.put(version.deleted()));
+        }
         boolean isLast = state.versions(subject).values().stream()
                 .allMatch(other -> other.isDeleted() || other.version() == version.version());
         if (isLast) {
@@ -71,6 +75,11 @@ public final class Deletions {
         if (!state.referencing(version, permanently).isEmpty()) {
             throw RegistryException.stillReferenced(version.subject(), version.version());
         }
+    }
+
+    private static void remove(RegistryState state, List<SchemaVersion> versions, List<Change> changes) {
+        changes.addAll(Change.retireGuids(state, versions));
+        versions.forEach(version -> changes.add(Change.remove(version)));
     }
 
     private static void removeSettings(RegistryState state, Subject subject, List<Change> changes) {
@@ -115,7 +124,7 @@ public final class Deletions {
         deleted.forEach(version -> throwIfReferenced(state, version, permanently));
         List<Change> changes = new ArrayList<>();
         if (permanently) {
-            all.forEach(version -> changes.add(Change.remove(version)));
+            remove(state, all, changes);
         } else {
             changes.add(Change.markDeleted(subject, all.get(all.size() - 1).version()));
         }

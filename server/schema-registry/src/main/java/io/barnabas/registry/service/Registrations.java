@@ -3,6 +3,8 @@ package io.barnabas.registry.service;
 import io.barnabas.registry.model.Config;
 import io.barnabas.registry.model.Content;
 import io.barnabas.registry.model.Contract;
+import io.barnabas.registry.model.GuidOwners;
+import io.barnabas.registry.model.Guids;
 import io.barnabas.registry.model.Mode;
 import io.barnabas.registry.model.RegistryState;
 import io.barnabas.registry.model.SchemaVersion;
@@ -15,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 
@@ -261,10 +262,10 @@ public final class Registrations {
     private static Store.Decision<SchemaVersion> put(
             RegistryState state, Subject subject, int version, int id, Content content) {
         List<SchemaVersion> sameId = state.byId(subject.context(), id);
-        UUID guid = sameId.isEmpty()
-                ? state.guidFor(subject, content)
-                : sameId.get(0).guid();
-        SchemaVersion added = new SchemaVersion(subject, version, id, guid, content);
+        Guids guids = sameId.isEmpty()
+                ? new GuidOwners(state).forNew(subject, content)
+                : sameId.get(0).guids();
+        SchemaVersion added = new SchemaVersion(subject, version, id, guids, content);
         List<Change> changes = new ArrayList<>();
         if (!subject.isInDefaultContext() && !state.isDeclared(subject.context())) {
             changes.add(Change.context(subject.context()));

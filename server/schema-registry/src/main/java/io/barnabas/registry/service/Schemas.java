@@ -1,5 +1,6 @@
 package io.barnabas.registry.service;
 
+import io.barnabas.registry.model.GuidOwners;
 import io.barnabas.registry.model.RegistryState;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.model.Subject;
@@ -98,14 +99,35 @@ public final class Schemas {
     }
 
     /**
-     * The versions with a GUID, in all contexts.
+     * The versions that a GUID names, in all contexts.
      *
-     * @throws RegistryException if there are none
+     * @param scope the context of the request, which decides if the GUID has been given to different schemas
+     * @throws RegistryException if there are none, or if it is unknown which schema is meant
      */
-    public List<SchemaVersion> byGuid(UUID guid) {
-        return orElseCaughtUp(() ->
+    public List<SchemaVersion> byGuid(UUID guid, Subject scope) {
+        List<SchemaVersion> all = orElseCaughtUp(() ->
                         Optional.of(store.read(state -> state.byGuid(guid))).filter(found -> !found.isEmpty()))
                 .orElseThrow(() -> RegistryException.schemaNotFound(guid));
+        List<SchemaVersion> owners = store.read(state -> new GuidOwners(state).ownersOf(guid));
+        if (owners.isEmpty()) {
+            owners = all.stream()
+                    .filter(version -> !scope.isInDefaultContext()
+                            && version.subject().wholeContext().equals(scope))
+                    .toList();
+        }
+        if (owners.isEmpty()) {
+            throw new RegistryException(
+                    RegistryError.UNPROCESSABLE_CONTENT,
+                    "The GUID " + guid + " has been given to different schemas, in the subjects "
+                            + all.stream().map(SchemaVersion::subject).toList()
+                            + ". To choose a context, append /contexts/NAME to the address of the schema registry");
+        }
+        return owners;
+    }
+
+    /** The GUID that clients get for a version. */
+    public UUID guidOf(SchemaVersion version) {
+        return store.read(state -> new GuidOwners(state).guidOf(version));
     }
 
     /**

@@ -265,6 +265,7 @@ public final class Settings {
             }
             if (!state.select(scope, SchemaVersion::isDeleted).isEmpty()) {
                 throwIfReferencedFromOutside(state, scope);
+                changes.addAll(Change.retireGuids(state, state.select(scope, SchemaVersion::isDeleted)));
                 changes.add(Change.removeDeleted(scope));
             }
         }

@@ -8,10 +8,16 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.registry.model.Content;
+import io.barnabas.registry.model.GuidOwners;
+import io.barnabas.registry.model.Guids;
 import io.barnabas.registry.model.Mode;
+import io.barnabas.registry.model.RegistryState;
 import io.barnabas.registry.model.SchemaVersion;
 import io.barnabas.registry.model.Subject;
 import io.barnabas.schema.SchemaReference;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A record to be written, in the format of Confluent's registry. Compaction compares keys by their bytes, so the order of their
@@ -29,9 +35,7 @@ public record Change(byte[] key, byte[] value) {
         ObjectNode value = object().put("subject", version.subject().toString())
                 .put("version", version.version())
                 .put("id", version.id());
-        if (version.hasOwnGuid()) {
-            value.put("guid", version.guid().toString());
-        }
+        putGuids(value, version);
         if (!content.type().equals("AVRO")) {
             value.put("schemaType", content.type());
         }
@@ -43,6 +47,17 @@ public record Change(byte[] key, byte[] value) {
             value.setAll(version.otherFields());
         }
         return new Change(schemaKey(version.subject(), version.version()), bytes(value));
+    }
+
+    /** Adds the GUIDs unless both are the derived ones. Confluent's registry reads only {@code md5}, and format version 1 only {@code guid}. */
+    private static void putGuids(ObjectNode value, SchemaVersion version) {
+        Guids guids = version.guids();
+        if (!guids.equals(Guids.derive(version.subject(), version.content()))) {
+            ByteBuffer md5 = ByteBuffer.allocate(2 * Long.BYTES)
+                    .putLong(guids.current().getMostSignificantBits())
+                    .putLong(guids.current().getLeastSignificantBits());
+            value.put("guid", guids.former().toString()).put("md5", md5.array());
+        }
     }
 
     private static ArrayNode references(Content content) {
@@ -97,6 +112,29 @@ public record Change(byte[] key, byte[] value) {
         ObjectNode value = object().put("tenant", "default").put("context", name);
         ObjectNode key = object().put("keytype", "CONTEXT").setAll(value);
         return new Change(bytes(key.put("magic", 0)), bytes(value));
+    }
+
+    /** Keeps the highest id of a context when compaction drops the record of its schema. */
+    static Change reserveIds(String context, int maxId) {
+        return reservation("idsOf", context, object().put("maxId", maxId));
+    }
+
+    /** Keeps the GUIDs of versions from being given to other schemas. These records belong before their removal. */
+    public static List<Change> retireGuids(RegistryState state, List<SchemaVersion> removed) {
+        List<Change> changes = new ArrayList<>();
+        new GuidOwners(state)
+                .toRetire(removed)
+                .forEach((guid, fingerprint) -> changes.add(
+                        reservation("guid", guid.toString(), object().put("fingerprint", fingerprint.toString()))));
+        return changes;
+    }
+
+    /**
+     * A record that only Barnabas reads. Other registries skip the type {@code NOOP}, and ignore the further field of
+     * the key, which keeps compaction from replacing the record with another one of that type.
+     */
+    private static Change reservation(String field, String name, ObjectNode value) {
+        return new Change(bytes(object().put("keytype", "NOOP").put(field, name).put("magic", 0)), bytes(value));
     }
 
     static byte[] schemaKey(Subject subject, int version) {

@@ -16,20 +16,37 @@ import io.barnabas.schema.SchemaReference;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** Applies the records of the topic to a state. Other registries may have written them. */
 final class RecordReader {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> KNOWN_FIELDS = Set.of(
-            "subject", "version", "id", "guid", "schemaType", "references", "schema", "deleted", "metadata", "ruleSet");
+            "subject",
+            "version",
+            "id",
+            "guid",
+            "md5",
+            "schemaType",
+            "references",
+            "schema",
+            "deleted",
+            "metadata",
+            "ruleSet");
+    private static final Pattern MD5 = Pattern.compile("[A-Za-z0-9+/]{22}(==)?");
 
     private final RegistryState state = new RegistryState();
     /** Keys with another order of fields, which old versions of Karapace wrote, by the key that we write. */
     private final Map<String, byte[]> oddKeys = new HashMap<>();
+    /** For each context, the highest id that a reservation in the topic covers. */
+    private final Map<String, Integer> reservedIds = new HashMap<>();
 
     RegistryState state() {
         return state;
@@ -69,6 +86,12 @@ final class RecordReader {
                 state.setDeclared(parsedKey.path("context").asText(Subject.DEFAULT_CONTEXT), fields != null);
                 return;
             }
+            case "NOOP" -> {
+                if (fields != null) {
+                    applyReservation(parsedKey, fields);
+                }
+                return;
+            }
             default -> {
                 return;
             }
@@ -82,6 +105,40 @@ final class RecordReader {
         } catch (IOException e) {
             throw new IllegalArgumentException("it is not JSON", e);
         }
+    }
+
+    private void applyReservation(JsonNode key, ObjectNode fields) {
+        if (key.has("idsOf")) {
+            reservedIds.put(key.get("idsOf").asText(), fields.path("maxId").asInt());
+            state.reserveIds(key.get("idsOf").asText(), fields.path("maxId").asInt());
+        } else if (key.has("guid")) {
+            state.retire(
+                    UUID.fromString(key.get("guid").asText()),
+                    UUID.fromString(fields.path("fingerprint").asText()));
+        }
+    }
+
+    /**
+     * Puts a reservation in front for each context whose highest id could otherwise be lost: because the changes remove
+     * something, or because another registry has removed the last version with that id.
+     */
+    List<Change> withReservations(List<Change> changes) {
+        boolean removes = changes.stream().anyMatch(RecordReader::isRemoval);
+        List<Change> complete = new ArrayList<>();
+        for (String context : state.contexts()) {
+            int maxId = state.maxId(new Subject(context, ""));
+            if (maxId > reservedIds.getOrDefault(context, 0)
+                    && (removes || state.byId(context, maxId).isEmpty())) {
+                complete.add(Change.reserveIds(context, maxId));
+            }
+        }
+        complete.addAll(changes);
+        return complete;
+    }
+
+    private static boolean isRemoval(Change change) {
+        String type = parse(change.key()).path("keytype").asText();
+        return type.equals("CLEAR_SUBJECT") || (type.equals("SCHEMA") && change.value() == null);
     }
 
     private void noteKey(byte[] key, byte[] ours, boolean isInUse) {
@@ -127,10 +184,21 @@ final class RecordReader {
                 subject,
                 version,
                 fields.path("id").asInt(),
-                Guids.parse(fields.path("guid").asText()).orElse(null),
+                guids(fields, Guids.derive(subject, content)),
                 content,
                 fields.path("deleted").asBoolean(),
                 otherFields(fields)));
+    }
+
+    /** Confluent's registry states a GUID as {@code md5} in Base64, for example if it has encrypted the metadata. */
+    private static Guids guids(ObjectNode fields, Guids derived) {
+        Optional<UUID> guid = Guids.parse(fields.path("guid").asText());
+        String md5 = fields.path("md5").asText();
+        return new Guids(
+                MD5.matcher(md5).matches()
+                        ? Guids.ofHash(Base64.getDecoder().decode(md5))
+                        : guid.orElse(derived.current()),
+                guid.orElse(derived.former()));
     }
 
     private static List<SchemaReference> references(JsonNode array) {

@@ -197,7 +197,7 @@ public final class Store implements AutoCloseable {
     private List<Change> complete(List<Change> changes) {
         stateLock.readLock().lock();
         try {
-            return records.withRemovals(changes);
+            return records.withReservations(records.withRemovals(changes));
         } finally {
             stateLock.readLock().unlock();
         }

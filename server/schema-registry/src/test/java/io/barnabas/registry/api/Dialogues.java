@@ -39,7 +39,9 @@ abstract class Dialogues {
             LONG + ",{\\\"name\\\":\\\"mail\\\",\\\"type\\\":[\\\"null\\\",\\\"string\\\"],\\\"default\\\":null}";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    final Store store = MemoryTopic.newStore();
+    private final MemoryTopic[] created = new MemoryTopic[1];
+    final Store store = MemoryTopic.newStore(created);
+    final MemoryTopic topic = created[0];
     private RegistrySite site = newSite(Map.of());
 
     /** Continues with other settings and the same topic. */

@@ -194,7 +194,7 @@ class SchemaEqualityDialogueTest extends Dialogues {
                   404 ...{"error_code":40403}
                 """
                         .replace("GUID1", "ef524ea1-b91e-7317-3d93-8ade36c1db32")
-                        .replace("GUID2", "3cd41111-b212-c005-1ed0-411c7d79d606"));
+                        .replace("GUID2", "1971c938-f93c-9a8e-c077-629ff020f4b7"));
     }
 
     @Test
@@ -291,7 +291,7 @@ class SchemaEqualityDialogueTest extends Dialogues {
                 GET /subjects/:.x:s/versions/1?referenceFormat=qualified
                   200 ...{"references":[{"name":"P","subject":":.x:p","version":1}]}
                 """
-                        .replace("GUID", "eac339b9-77ec-3bfe-7854-9b686ce3139c"));
+                        .replace("GUID", "59c210b0-02a3-393e-38ce-b2c11b4fe238"));
     }
 
     @Test

@@ -1,7 +1,11 @@
 package io.barnabas.registry.storage;
 
+import io.barnabas.registry.model.Subject;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A topic without brokers. Another registry can write to it. */
 public final class MemoryTopic implements Topic {
@@ -22,7 +26,7 @@ public final class MemoryTopic implements Topic {
     }
 
     /** A store, and its topic as the first element of an array. */
-    static Store newStore(MemoryTopic[] created) {
+    public static Store newStore(MemoryTopic[] created) {
         return new Store(
                 listener -> {
                     created[0] = new MemoryTopic(listener);
@@ -31,7 +35,32 @@ public final class MemoryTopic implements Topic {
                 1_000);
     }
 
-    List<Change> records() {
+    /** Compacts the topic, drops its tombstones, and reads it again as after a restart. */
+    public void compactAndReload() {
+        Map<String, Change> newest = new LinkedHashMap<>();
+        for (Change record : records) {
+            String key = new String(record.key(), StandardCharsets.UTF_8);
+            newest.remove(key);
+            newest.put(key, record);
+        }
+        records.clear();
+        newest.values().stream().filter(record -> record.value() != null).forEach(records::add);
+        listener.onBeginning();
+        listener.onRecords(records);
+        listener.onEnd();
+    }
+
+    /** Appends a record as another registry would. A backtick is a quote inside a schema, and an apostrophe any other. */
+    public void writeSchema(String subject, int id, String fields) {
+        String value = "{'id':" + id + "," + fields + "}";
+        write(List.of(new Change(
+                Change.schemaKey(Subject.parse(subject), 1),
+                fields == null
+                        ? null
+                        : value.replace('\'', '"').replace("`", "\\\"").getBytes(StandardCharsets.UTF_8))));
+    }
+
+    public List<Change> records() {
         return records;
     }
 
