@@ -21,7 +21,7 @@ public interface FieldNames {
     /** A decoder that knows the names of what it decodes. */
     interface Source {
         /** @param data a key or value with the prefix that names its schema */
-        FieldNames namesOf(byte[] data);
+        FieldNames namesOf(String subject, byte[] data);
     }
 
     /** The name in JSON of the field with this declared name. Any other name stays as it is. */

@@ -46,7 +46,7 @@ public interface SchemaEncoder {
      *
      * @param data a key or value with its prefix
      */
-    Editable edit(byte[] data);
+    Editable edit(String topic, boolean isKey, byte[] data);
 
     /**
      * Checks that data may be written without encoding it: no schema that applies has an encryption rule.

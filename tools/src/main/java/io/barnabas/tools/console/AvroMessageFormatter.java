@@ -7,6 +7,7 @@ import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.RecordText;
 import io.barnabas.schema.serde.SchemaPrefix;
+import io.barnabas.schema.serde.SubjectNames;
 import io.barnabas.tools.ToolException;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -25,8 +26,12 @@ final class AvroMessageFormatter {
     /** @param notices gets a line for the user when a wait for the registry begins or ends */
     static MessageFormatter create(Map<String, String> settings, Consumer<String> notices) {
         RecordText text;
+        SubjectNames keys;
+        SubjectNames values;
         try {
             text = new RecordText(AvroMessageReader.registry(settings, notices)::byId, settings);
+            keys = SubjectNames.named(settings.get("key.subject.name.strategy"));
+            values = SubjectNames.named(settings.get("value.subject.name.strategy"));
         } catch (IllegalArgumentException e) {
             throw ToolException.invalidConfiguration(e.getMessage());
         }
@@ -34,7 +39,8 @@ final class AvroMessageFormatter {
                 settings.getOrDefault("print.schema.ids", "false").trim().equalsIgnoreCase("true");
         String separator = settings.getOrDefault("schema.id.separator", "\t");
         return new DefaultMessageFormatter(settings, (record, isKey) -> {
-            RecordText.Decoded decoded = decode(text, withPrefix(record, isKey));
+            String subject = (isKey ? keys : values).ofRecord(record.topic(), isKey);
+            RecordText.Decoded decoded = decode(text, subject, withPrefix(record, isKey));
             return printsIds ? decoded.json() + separator + decoded.schemaId() : decoded.json();
         });
     }
@@ -49,9 +55,9 @@ final class AvroMessageFormatter {
         return SchemaPrefix.join(last, isKey ? record.key() : record.value());
     }
 
-    private static RecordText.Decoded decode(RecordText text, byte[] data) {
+    private static RecordText.Decoded decode(RecordText text, String subject, byte[] data) {
         try {
-            return text.decode(data);
+            return text.decode(subject, data);
         } catch (RecordFormatException e) {
             throw new SerializationException(e.getMessage() + (SchemaPrefix.isPresent(data) ? "" : PLAIN_DATA));
         } catch (SchemaRegistryException e) {

@@ -60,14 +60,15 @@ final class AvroMessageReader implements MessageReader {
      * @param notices gets a line for the user when a wait for the registry begins or ends
      * @throws ToolException if a schema is missing or wrong
      */
-    AvroMessageReader(MessageReader lines, Map<String, String> settings, Consumer<String> notices) throws IOException {
+    AvroMessageReader(String topic, MessageReader lines, Map<String, String> settings, Consumer<String> notices)
+            throws IOException {
         this.lines = lines;
         this.settings = settings;
         try {
             registry = registry(settings, notices);
             boolean hasKeys = settings.getOrDefault("parse.key", "false").trim().equalsIgnoreCase("true");
-            keys = hasKeys ? encoder("key") : (topic, text, headers) -> text;
-            values = encoder("value");
+            keys = hasKeys ? encoder(topic, "key") : (name, text, headers) -> text;
+            values = encoder(topic, "value");
         } catch (InvalidSchemaException | IllegalArgumentException | SchemaRegistryException e) {
             throw ToolException.invalidConfiguration(e.getMessage());
         }
@@ -88,7 +89,7 @@ final class AvroMessageReader implements MessageReader {
         return new SchemaRegistryClient(complete, Duration.ofMillis(Long.parseLong(waitMs)), notices);
     }
 
-    private Encoder encoder(String part) throws IOException, InvalidSchemaException {
+    private Encoder encoder(String targetTopic, String part) throws IOException, InvalidSchemaException {
         String serializer = settings.get(part + ".serializer");
         if (serializer != null) {
             if (!serializer.endsWith(".StringSerializer")) {
@@ -97,14 +98,16 @@ final class AvroMessageReader implements MessageReader {
             }
             return (topic, text, headers) -> text;
         }
+        SubjectNames names = SubjectNames.named(settings.get(part + ".subject.name.strategy"));
+        boolean isKey = part.equals("key");
         String id = settings.get(part + ".schema.id");
-        SchemaText text = id == null ? schema(part) : registry.byIdToWrite(SchemaId.of(Integer.parseInt(id.trim())));
+        SchemaText text = id == null
+                ? schema(part)
+                : registry.byIdToWrite(SchemaId.of(Integer.parseInt(id.trim())), names.ofRecord(targetTopic, isKey));
         if (text.type() != SchemaType.AVRO) {
             throw new IllegalArgumentException("The schema " + id + " is not an Avro schema but " + text.type());
         }
         AvroSchema schema = AvroSchema.parse(text);
-        SubjectNames names = SubjectNames.named(settings.get(part + ".subject.name.strategy"));
-        boolean isKey = part.equals("key");
         AvroSubjects subjects = new AvroSubjects(registry, settings, isKey);
         Map<String, AvroSubjects.Target> targets = new HashMap<>();
         return (topic, line, headers) -> {

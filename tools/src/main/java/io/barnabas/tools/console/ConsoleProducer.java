@@ -89,7 +89,8 @@ public final class ConsoleProducer extends Tool {
                 .forEach(this::hint);
         Map<String, String> producerSettings = options.producerSettings(servers);
         MessageReader lines = new LineMessageReader(options.topic, readerSettings, in, terminal ? out : null);
-        MessageReader reader = options.usesAvro() ? new AvroMessageReader(lines, readerSettings, err::println) : lines;
+        MessageReader reader =
+                options.usesAvro() ? new AvroMessageReader(options.topic, lines, readerSettings, err::println) : lines;
         Producer<byte[], byte[]> producer =
                 new Producer<>(producerSettings, Serializers.byteArray(), Serializers.byteArray());
         // Sends the typed records even after ctrl-C, if a broker is reachable.

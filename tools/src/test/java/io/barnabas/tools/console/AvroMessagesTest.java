@@ -78,6 +78,7 @@ class AvroMessagesTest {
     private MessageReader reader(String input, String... pairs) throws IOException {
         Map<String, String> settings = settings(pairs);
         return new AvroMessageReader(
+                "t",
                 new LineMessageReader(
                         "t", settings, new ByteArrayInputStream(input.getBytes(StandardCharsets.ISO_8859_1)), null),
                 settings,
@@ -116,7 +117,7 @@ class AvroMessagesTest {
         assertArrayEquals(
                 new byte[] {0, 0, 0, 0, 7, 2, 'a'},
                 reader("\"a\"", "value.schema.id=7").read().value());
-        assertEquals(List.of("/schemas/ids/7"), requests);
+        assertEquals(List.of("/schemas/ids/7?subject=t-value"), requests);
     }
 
     @Test
@@ -198,7 +199,7 @@ class AvroMessagesTest {
     @Test
     void shouldBlameTheRecordOnlyIfItsSchemaIsUnknown() {
         byte[] data = {0, 0, 0, 0, 7, 2, 'a'};
-        errors.addAll(List.of(40_403, 40_301, 50_003));
+        errors.addAll(List.of(40_403, 40_403, 40_301, 50_003));
 
         assertThrows(SerializationException.class, () -> formatted(null, data));
         assertThrows(FormatterUnavailableException.class, () -> formatted(null, data));
@@ -237,5 +238,16 @@ class AvroMessagesTest {
 
         assertArrayEquals(new byte[] {0, 0, 0, 0, 7, 2, 'b'}, reader.read().value());
         assertEquals(List.of("/subjects/t-value/versions/latest"), requests);
+    }
+
+    @Test
+    void shouldLookUpIdsWithTheSubjectsOfTheTopic() throws IOException {
+        byte[] data = {0, 0, 0, 0, 7, 2, 'a'};
+
+        formatted(data, data, "print.key=true");
+        formatted(null, data, "value.subject.name.strategy=RecordNameStrategy");
+
+        assertEquals(
+                List.of("/schemas/ids/7?subject=t-key", "/schemas/ids/7?subject=t-value", "/schemas/ids/7"), requests);
     }
 }

@@ -49,11 +49,13 @@ public final class AvroConverter extends RegistryConverter {
 
     private record TopicSchema(String topic, Schema schema) {}
 
-    private record TopicId(String topic, SchemaId id) {}
+    /** @param subject the one with which the id is looked up, or null */
+    private record TopicId(String topic, String subject, SchemaId id) {}
 
     private record WriterSchema(AvroSubjects.Target target, org.apache.avro.Schema schema) {}
 
-    private record ReaderSchema(SchemaText text, org.apache.avro.Schema avro, Schema schema) {}
+    /** @param subject the one that has its versions, with the context */
+    private record ReaderSchema(String subject, SchemaText text, org.apache.avro.Schema avro, Schema schema) {}
 
     public AvroConverter() {
         super(SchemaType.AVRO);
@@ -139,13 +141,19 @@ public final class AvroConverter extends RegistryConverter {
 
     @Override
     protected SchemaAndValue decode(String topic, byte[] data) {
+        TopicId key = new TopicId(topic, recordSubject(topic), SchemaPrefix.schemaId(data));
+        ReaderSchema reader = reader(key);
         // Also before a conversion, because Avro's own reader trusts the lengths in a record.
-        SchemaAndValue record = read(topic, data);
-        return latestVersions == null ? record : read(topic, upgraded(topic, data));
+        SchemaAndValue record = read(reader, data);
+        // Plain bytes are not in Avro's encoding, and have nothing to convert.
+        if (latestVersions == null || reader.avro().getType() == org.apache.avro.Schema.Type.BYTES) {
+            return record;
+        }
+        byte[] upgraded = upgraded(key, reader, data);
+        return read(reader(new TopicId(topic, reader.subject(), SchemaPrefix.schemaId(upgraded))), upgraded);
     }
 
-    private SchemaAndValue read(String topic, byte[] data) {
-        ReaderSchema reader = reader(new TopicId(topic, SchemaPrefix.schemaId(data)));
+    private static SchemaAndValue read(ReaderSchema reader, byte[] data) {
         Object value = new AvroReader(AvroFraming.unwrap(reader.avro(), data)).read(reader.avro(), reader.schema());
         if (value == null) {
             return SchemaAndValue.NULL;
@@ -155,16 +163,10 @@ public final class AvroConverter extends RegistryConverter {
                 : new SchemaAndValue(reader.schema(), value);
     }
 
-    private byte[] upgraded(String topic, byte[] data) {
-        TopicId key = new TopicId(topic, SchemaPrefix.schemaId(data));
-        ReaderSchema reader = reader(key);
-        if (reader.avro().getType() == org.apache.avro.Schema.Type.BYTES) {
-            // Plain bytes are not in Avro's encoding, and have nothing to convert.
-            return data;
-        }
+    private byte[] upgraded(TopicId key, ReaderSchema reader, byte[] data) {
         AvroSubjects.Target target = upgrades.get(key);
         if (target == null) {
-            target = latestVersions.target(subject(topic, reader.avro().getFullName()), reader.text(), reader.avro());
+            target = latestVersions.target(reader.subject(), reader.text(), reader.avro());
             upgrades.put(key, target);
         }
         return target.wrap(Arrays.copyOfRange(data, SchemaPrefix.size(data), data.length), null);
@@ -173,14 +175,14 @@ public final class AvroConverter extends RegistryConverter {
     private ReaderSchema reader(TopicId key) {
         ReaderSchema reader = readers.get(key);
         if (reader == null) {
-            SchemaText text = registry().byId(key.id());
+            SchemaText text = registry().byId(key.id(), key.subject());
             org.apache.avro.Schema avro = ((AvroSchema) parse(key.id(), text)).schema();
+            String subject = registry().contextOf(key.id(), key.subject()) + subject(key.topic(), avro.getFullName());
             // Sinks that write files need the version to tell which of two schemas is newer.
             Schema schema = avro.equals(Schemaless.AVRO)
                     ? Schemaless.SCHEMA
-                    : ConnectSchemas.convert(
-                            avro, registry().versionOf(subject(key.topic(), avro.getFullName()), text), options);
-            reader = new ReaderSchema(text, avro, schema);
+                    : ConnectSchemas.convert(avro, registry().versionOf(subject, text), options);
+            reader = new ReaderSchema(subject, text, avro, schema);
             readers.put(key, reader);
         }
         return reader;

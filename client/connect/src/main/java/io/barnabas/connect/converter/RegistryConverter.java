@@ -101,6 +101,21 @@ public abstract class RegistryConverter implements Converter {
         return subjectNames.subject(topic, isKey, typeName);
     }
 
+    /** The subject with which the id in a record is looked up, or null. */
+    protected final String recordSubject(String topic) {
+        return subjectNames.ofRecord(topic, isKey);
+    }
+
+    /** The schema that a record of a topic names. */
+    protected final SchemaText schemaOf(String topic, SchemaId id) {
+        return registry.byId(id, recordSubject(topic));
+    }
+
+    /** Like {@link #subject}, but in the context that has the schema of a record. */
+    protected final String subjectOf(String topic, SchemaId id, String typeName) {
+        return registry.contextOf(id, recordSubject(topic)) + subject(topic, typeName);
+    }
+
     /** The beginning of an error message. Keys and values have separate converters, so the user must know which one has failed. */
     protected final String describe(String topic) {
         return "The " + part() + " of a record of topic " + topic;

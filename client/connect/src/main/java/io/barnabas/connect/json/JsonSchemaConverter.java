@@ -59,12 +59,12 @@ public final class JsonSchemaConverter extends RegistryConverter {
     private Reader reader(Key key) {
         Reader reader = readers.get(key);
         if (reader == null) {
-            SchemaText text = registry().byId(key.id());
+            SchemaText text = schemaOf(key.topic(), key.id());
             JsonSchema schema = (JsonSchema) parse(key.id(), text);
             Mapping mapping = JsonMappings.of(schema);
             if (mapping != null) {
-                String subject =
-                        subject(key.topic(), schema.root().path("title").asText("untitled"));
+                String subject = subjectOf(
+                        key.topic(), key.id(), schema.root().path("title").asText("untitled"));
                 mapping = mapping.outermost(registry().versionOf(subject, text));
             }
             reader = new Reader(mapping, text.chars());

@@ -53,7 +53,7 @@ public final class ProtobufConverter extends RegistryConverter {
     protected SchemaAndValue decode(String topic, byte[] data) {
         SchemaId id = SchemaPrefix.schemaId(data);
         // Only Protobuf has message indexes. In another format they would seem to be damaged, which hides the reason.
-        throwIfOtherFormat(id, registry().byId(id));
+        throwIfOtherFormat(id, schemaOf(topic, id));
         BinaryInput input = new BinaryInput(data, SchemaPrefix.size(data));
         Reader reader = reader(new Key(topic, id, MessageIndexes.read(input)));
         return reader.mapping().convert(ProtobufToJson.asDeclared(reader.message(), input), data);
@@ -62,11 +62,11 @@ public final class ProtobufConverter extends RegistryConverter {
     private Reader reader(Key key) {
         Reader reader = readers.get(key);
         if (reader == null) {
-            SchemaText text = registry().byId(key.id());
+            SchemaText text = schemaOf(key.topic(), key.id());
             ProtobufSchema schema = (ProtobufSchema) parse(key.id(), text);
             Descriptor message = messages.message(schema, key.indexes());
             Mapping mapping = new MessageMappings(options, schema.fieldParameters()).outermost(message);
-            Integer version = registry().versionOf(subject(key.topic(), message.getFullName()), text);
+            Integer version = registry().versionOf(subjectOf(key.topic(), key.id(), message.getFullName()), text);
             reader = new Reader(message, mapping.outermost(version), text.chars());
             readers.put(key, reader);
         }

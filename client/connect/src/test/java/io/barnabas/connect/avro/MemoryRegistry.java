@@ -59,6 +59,10 @@ public final class MemoryRegistry implements AutoCloseable {
 
     private void find(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
+        if (path.endsWith("/versions") || path.endsWith("/ids")) {
+            respond(exchange, 200, List.of());
+            return;
+        }
         // The last group of a GUID is the id.
         int id = Integer.parseInt(path.replaceAll(".*[/-]", ""));
         if (id > schemas.size()) {
@@ -88,7 +92,7 @@ public final class MemoryRegistry implements AutoCloseable {
         respond(exchange, 200, Map.of("id", schemas.indexOf(schema) + 1));
     }
 
-    private static void respond(HttpExchange exchange, int status, Map<String, ?> body) throws IOException {
+    private static void respond(HttpExchange exchange, int status, Object body) throws IOException {
         byte[] bytes = JSON.writeValueAsString(body).getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);

@@ -35,11 +35,13 @@ public final class SchemaRegistryClient {
 
     private final RegistryConnection connection;
     private final boolean normalizes;
-    private final BoundedCache<SchemaId, SchemaText> byId =
+    private final BoundedCache<SubjectId, SchemaText> byId =
             new BoundedCache<>(CACHED_SCHEMAS, CACHED_CHARS, SchemaText::chars);
     private final BoundedCache<SubjectSchema, Integer> ids = new BoundedCache<>(CACHED_SCHEMAS);
 
     private record SubjectSchema(String subject, SchemaText schema) {}
+
+    private record SubjectId(String subject, SchemaId id) {}
 
     /**
      * A version of a subject.
@@ -125,21 +127,58 @@ public final class SchemaRegistryClient {
         return body;
     }
 
-    /** The schema with this id or GUID, and all schemas that it uses. */
-    public SchemaText byId(SchemaId id) {
-        SchemaText known = byId.get(id);
+    /**
+     * The schema with this id or GUID, and all schemas that it uses.
+     *
+     * @param subject that of the record's key or value, or null if it is unknown. Each context has its own ids, and the
+     *     registry looks in the one in which this subject has the id
+     */
+    public SchemaText byId(SchemaId id, String subject) {
+        SubjectId key = new SubjectId(id.guid() == null ? subject : null, id);
+        SchemaText known = byId.get(key);
         if (known == null) {
-            known = id.guid() == null ? schema(connection.request("/schemas/ids/" + id, null), "") : byGuid(id);
-            byId.put(id, known);
+            known = id.guid() == null ? schema(requestById(id.id(), subject), id, subject) : byGuid(id);
+            byId.put(key, known);
         }
         return known;
     }
 
     /** The same for a writer: it fails if the schema demands encryption, as do register, find and latest. */
-    public SchemaText byIdToWrite(SchemaId id) {
-        JsonNode answer =
-                writable(connection.request((id.guid() == null ? "/schemas/ids/" : "/schemas/guids/") + id, null));
-        return id.guid() == null ? schema(answer, "") : byId(id);
+    public SchemaText byIdToWrite(SchemaId id, String subject) {
+        if (id.guid() == null) {
+            return schema(writable(requestById(id.id(), subject)), id, subject);
+        }
+        writable(connection.request("/schemas/guids/" + id, null));
+        return byId(id, subject);
+    }
+
+    /**
+     * The context in which {@link #byId} finds a schema, as the beginning of the names of its subjects, such as
+     * {@code :.eu:}. Empty for the default context. It is not remembered.
+     */
+    public String contextOf(SchemaId id, String subject) {
+        if (id.guid() != null) {
+            List<String> contexts = places("/schemas/guids/" + id + "/ids", "context");
+            return contexts.isEmpty() || contexts.contains(".") ? "" : ":" + contexts.get(0) + ":";
+        }
+        if (subject == null) {
+            return "";
+        }
+        List<String> subjects =
+                places("/schemas/ids/" + id + "/versions?deleted=true&subject=" + encode(subject), "subject");
+        return subjects.isEmpty() ? "" : context(subjects.get(0));
+    }
+
+    /** One field of each place where a schema is registered. Empty if there is none, or if the registry is too old to say. */
+    private List<String> places(String path, String field) {
+        try {
+            return connection.request(path, null).findValuesAsText(field);
+        } catch (SchemaRegistryException e) {
+            if (e.isUnknownSchema() || e.isUnknownSubject() || e.errorCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     /** Nothing here executes rules, so records would have the plaintext that such a rule protects. */
@@ -183,11 +222,6 @@ public final class SchemaRegistryClient {
         return schema(answer, ":" + first.path("context").asText(".") + ":");
     }
 
-    /** The schema with this id in the context of a subject. It is not remembered. */
-    public SchemaText byId(int id, String subject) {
-        return schema(writable(requestById(id, subject)), context(subject));
-    }
-
     /** The GUID of the schema with this id in the context of a subject. Empty if the registry is too old to have GUIDs. */
     public Optional<UUID> guid(int id, String subject) {
         return Optional.ofNullable(requestById(id, subject).path("guid").textValue())
@@ -195,7 +229,16 @@ public final class SchemaRegistryClient {
     }
 
     private JsonNode requestById(int id, String subject) {
-        return connection.request("/schemas/ids/" + id + "?subject=" + encode(subject), null);
+        String path = "/schemas/ids/" + id;
+        try {
+            return connection.request(subject == null ? path : path + "?subject=" + encode(subject), null);
+        } catch (SchemaRegistryException e) {
+            if (subject == null || !(e.isUnknownSchema() || e.isUnknownSubject())) {
+                throw e;
+            }
+            // A record that was copied from another topic, such as a dead letter, has a schema of another subject.
+            return connection.request(path, null);
+        }
     }
 
     /** The newest version of a subject. It can change and is not remembered. */
@@ -213,7 +256,9 @@ public final class SchemaRegistryClient {
     private RegisteredSchema version(String subject, String path) {
         JsonNode answer = writable(connection.request("/subjects/" + encode(subject) + path, null));
         return new RegisteredSchema(
-                answer.path("id").asInt(), answer.path("version").asInt(), schema(answer, context(subject)));
+                answer.path("id").asInt(),
+                answer.path("version").asInt(),
+                schema(answer, context(answer.path("subject").asText(subject))));
     }
 
     /** A schema with the texts of everything that it refers to. */
@@ -225,6 +270,10 @@ public final class SchemaRegistryClient {
         Map<String, String> resolved = new LinkedHashMap<>();
         resolve(references, context, resolved, new HashMap<>());
         return new SchemaText(type, text, references, resolved);
+    }
+
+    private SchemaText schema(JsonNode answer, SchemaId id, String subject) {
+        return schema(answer, answer.path("references").isEmpty() ? "" : contextOf(id, subject));
     }
 
     private SchemaText schema(JsonNode answer, String context) {

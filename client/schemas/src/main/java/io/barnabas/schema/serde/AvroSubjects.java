@@ -128,7 +128,7 @@ public final class AvroSubjects {
         }
         AvroSchema own = new AvroSchema(schema, text.text(), List.of());
         if (fixedId >= 0) {
-            return converting(subject, own, fixedId, registry.byId(fixedId, subject));
+            return converting(subject, own, fixedId, registry.byIdToWrite(SchemaId.of(fixedId), subject));
         }
         RegisteredSchema latest = metadata.isEmpty() ? registry.latest(subject) : registry.latest(subject, metadata);
         return converting(subject, own, latest.id(), latest.schema());

@@ -8,13 +8,13 @@ import io.barnabas.schema.client.SchemaRegistryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Converts keys and values with a schema into JSON. The web console loads it with a class loader of its own, so all of its types
  * belong to the JDK or to {@code client/protocol}. Thread-safe.
  */
-public final class RecordJson implements Function<byte[], String>, FieldNames.Source {
+public final class RecordJson implements BiFunction<String, byte[], String>, FieldNames.Source {
     /** The limits of one record. It is decoded in the broker's heap, and a few bytes can stand for gigabytes of JSON. */
     private static final int MAX_CHARS = 1 << 20;
 
@@ -27,7 +27,7 @@ public final class RecordJson implements Function<byte[], String>, FieldNames.So
         this(new SchemaRegistryClient(settings)::byId, settings);
     }
 
-    RecordJson(Function<SchemaId, SchemaText> schemas, Map<String, String> settings) {
+    RecordJson(BiFunction<SchemaId, String, SchemaText> schemas, Map<String, String> settings) {
         text = new RecordText(schemas, settings, input -> input.limit(MAX_CHARS, MAX_MS));
     }
 
@@ -38,9 +38,9 @@ public final class RecordJson implements Function<byte[], String>, FieldNames.So
      * @throws RuntimeException if the schema is unknown or does not fit, or if the record exceeds a limit
      */
     @Override
-    public String apply(byte[] data) {
+    public String apply(String subject, byte[] data) {
         try {
-            return text.decode(data, true).json();
+            return text.decode(subject, data, true).json();
         } catch (SchemaRegistryException e) {
             if (e.isRetriable()) {
                 throw new UncheckedIOException(e.getMessage(), new IOException(e));
@@ -50,7 +50,7 @@ public final class RecordJson implements Function<byte[], String>, FieldNames.So
     }
 
     @Override
-    public FieldNames namesOf(byte[] data) {
-        return text.names(data);
+    public FieldNames namesOf(String subject, byte[] data) {
+        return text.names(subject, data);
     }
 }

@@ -59,7 +59,8 @@ public final class RegistryEncoder implements SchemaEncoder {
      * @param origin why it is used
      * @param indexes select the message of a Protobuf file; empty for other types
      */
-    private record Target(SchemaId id, SchemaText text, ParsedSchema schema, byte[] indexes, String origin) {
+    private record Target(
+            String subject, SchemaId id, SchemaText text, ParsedSchema schema, byte[] indexes, String origin) {
         byte[] prefix() {
             return SchemaPrefix.join(SchemaPrefix.of(id), indexes);
         }
@@ -117,10 +118,15 @@ public final class RegistryEncoder implements SchemaEncoder {
     }
 
     @Override
-    public Editable edit(byte[] data) {
-        Target target = targetOf(data, registry.byIdToWrite(SchemaPrefix.schemaId(data)), "that of the stored message");
+    public Editable edit(String topic, boolean isKey, byte[] data) {
+        String subject = subject(topic, isKey);
+        Target target = targetOf(
+                subject,
+                data,
+                registry.byIdToWrite(SchemaPrefix.schemaId(data), subject),
+                "that of the stored message");
         byte[] stored = Arrays.copyOfRange(data, target.prefix().length, data.length);
-        String json = decoder.apply(data);
+        String json = decoder.apply(subject, data);
         // JSON is not validated yet, because a user may be about to repair it. It also keeps the white space around it.
         boolean isJson = target.schema().type() == SchemaType.JSON;
         byte[] again = isJson ? json.getBytes(UTF_8) : payload(target, json);
@@ -162,7 +168,7 @@ public final class RegistryEncoder implements SchemaEncoder {
         boolean hasSchema = latest(subject(topic, isKey)) != null;
         for (byte[] example : examples) {
             try {
-                registry.byIdToWrite(SchemaPrefix.schemaId(example));
+                registry.byIdToWrite(SchemaPrefix.schemaId(example), subject(topic, isKey));
                 hasSchema = true;
             } catch (SchemaRegistryException e) {
                 if (!e.isUnknownSchema()) {
@@ -177,20 +183,20 @@ public final class RegistryEncoder implements SchemaEncoder {
         RegisteredSchema latest = latest(subject);
         // With another id, an equal key would have other bytes. Partitioning and compaction compare the bytes.
         if (latest == null || (isKey && example != null)) {
-            return example == null ? null : likeExample(example);
+            return example == null ? null : likeExample(subject, example);
         }
         SchemaId id = SchemaId.of(latest.id());
         ParsedSchema schema = parse(latest.schema());
         String origin = origin(subject, latest.version());
         if (!(schema instanceof ProtobufSchema)) {
-            return new Target(id, latest.schema(), schema, new byte[0], origin);
+            return new Target(subject, id, latest.schema(), schema, new byte[0], origin);
         }
-        Target used = example == null ? null : likeExample(example);
+        Target used = example == null ? null : likeExample(subject, example);
         if (used == null || !(used.schema() instanceof ProtobufSchema)) {
-            return new Target(id, latest.schema(), schema, FIRST_MESSAGE, origin);
+            return new Target(subject, id, latest.schema(), schema, FIRST_MESSAGE, origin);
         }
         // A file can have several messages, and only records show which of them the topic has.
-        Target newest = new Target(id, latest.schema(), schema, used.indexes(), origin);
+        Target newest = new Target(subject, id, latest.schema(), schema, used.indexes(), origin);
         return hasSameMessage(newest, used) ? newest : used;
     }
 
@@ -204,11 +210,15 @@ public final class RegistryEncoder implements SchemaEncoder {
         }
     }
 
-    private Target likeExample(byte[] example) {
-        return targetOf(example, registry.byIdToWrite(SchemaPrefix.schemaId(example)), "as in the newest messages");
+    private Target likeExample(String subject, byte[] example) {
+        return targetOf(
+                subject,
+                example,
+                registry.byIdToWrite(SchemaPrefix.schemaId(example), subject),
+                "as in the newest messages");
     }
 
-    private static Target targetOf(byte[] data, SchemaText text, String origin) {
+    private static Target targetOf(String subject, byte[] data, SchemaText text, String origin) {
         ParsedSchema schema = parse(text);
         int start = SchemaPrefix.size(data);
         BinaryInput input = new BinaryInput(data, start);
@@ -216,7 +226,12 @@ public final class RegistryEncoder implements SchemaEncoder {
             MessageIndexes.read(input);
         }
         return new Target(
-                SchemaPrefix.schemaId(data), text, schema, Arrays.copyOfRange(data, start, input.position()), origin);
+                subject,
+                SchemaPrefix.schemaId(data),
+                text,
+                schema,
+                Arrays.copyOfRange(data, start, input.position()),
+                origin);
     }
 
     private byte[] payload(Target target, String text) {
@@ -260,12 +275,12 @@ public final class RegistryEncoder implements SchemaEncoder {
             throw new RecordFormatException("It has no schema, but the topic has the subject " + subject);
         }
         SchemaId id = SchemaPrefix.schemaId(data);
-        SchemaText text = registry.byId(id);
+        SchemaText text = registry.byId(id, subject);
         Integer version = versions.computeIfAbsent(id, same -> registry.versionOf(subject, text));
         if (version == null) {
             throw new RecordFormatException("Its schema " + id + " is not a version of the subject " + subject);
         }
-        Target target = targetOf(data, text, origin(subject, version));
+        Target target = targetOf(subject, data, text, origin(subject, version));
         Encoded encoded = encoded(target, Arrays.copyOfRange(data, target.prefix().length, data.length));
         // Unlike Avro and Protobuf, JSON is decoded without a look at the schema.
         if (target.schema().type() == SchemaType.JSON) {
@@ -276,7 +291,11 @@ public final class RegistryEncoder implements SchemaEncoder {
 
     private Encoded encoded(Target target, byte[] payload) {
         byte[] prefix = target.prefix();
-        return new Encoded(target.name(messages), decoder.apply(SchemaPrefix.join(prefix, payload)), prefix, payload);
+        return new Encoded(
+                target.name(messages),
+                decoder.apply(target.subject(), SchemaPrefix.join(prefix, payload)),
+                prefix,
+                payload);
     }
 
     /** Null only if the registry says that it has no such subject. */

@@ -39,4 +39,9 @@ public enum SubjectNames {
             case TOPIC_RECORD -> topic + "-" + typeName;
         };
     }
+
+    /** The subject of a record whose schema is not known yet. Null if the subject is named after the schema. */
+    public String ofRecord(String topic, boolean isKey) {
+        return this == TOPIC ? subject(topic, isKey, null) : null;
+    }
 }

@@ -64,12 +64,12 @@ class SchemaRegistryClientTest {
         for (Executable writer : List.<Executable>of(
                 () -> client.register("s", SchemaText.of(SchemaType.AVRO, "a")),
                 () -> client.latest("s"),
-                () -> client.byId(1, "s"),
-                () -> client.byIdToWrite(SchemaId.of(1)))) {
+                () -> client.byIdToWrite(SchemaId.of(1), "s"),
+                () -> client.byIdToWrite(SchemaId.of(1), null))) {
             String message = assertThrows(SchemaRegistryException.class, writer).getMessage();
             assertTrue(message.contains("encryption rule \"pii\""), message);
         }
-        assertEquals("a", client.byId(SchemaId.of(1)).text());
+        assertEquals("a", client.byId(SchemaId.of(1), null).text());
     }
 
     @Test
@@ -103,12 +103,12 @@ class SchemaRegistryClientTest {
         registry.respond("GET /subjects/B/versions/2?deleted=true", 200, "{\"schema\":\"text b\"}");
         SchemaRegistryClient client = client();
 
-        SchemaText schema = client.byId(SchemaId.of(1));
+        SchemaText schema = client.byId(SchemaId.of(1), null);
 
         assertEquals(SchemaType.AVRO, schema.type());
         assertEquals(List.of("b", "a"), List.copyOf(schema.resolved().keySet()));
         assertEquals("text a", schema.resolved().get("a"));
-        assertEquals(schema, client.byId(SchemaId.of(1)));
+        assertEquals(schema, client.byId(SchemaId.of(1), null));
         assertEquals(3, registry.requests.size());
     }
 
@@ -127,13 +127,42 @@ class SchemaRegistryClientTest {
         registry.respond("GET /subjects/%3A.y%3AB/versions/1?deleted=true", 200, referring("c", "C"));
         registry.respond("GET /subjects/%3A.y%3AC/versions/1?deleted=true", 200, "{\"schema\":\"text c\"}");
 
-        assertEquals("text c", client().byId(SchemaId.of(guid)).resolved().get("c"));
+        assertEquals("text c", client().byId(SchemaId.of(guid), null).resolved().get("c"));
         assertEquals("text c", client().latest(":.x:s").schema().resolved().get("c"));
     }
 
     @Test
+    void shouldFindAnIdAndItsReferencesInTheContextOfTheSubject() {
+        registry.respond("GET /schemas/ids/1?subject=users", 200, "{\"schema\":\"user\"}");
+        registry.respond("GET /schemas/ids/1?subject=payments", 200, referring("a", "A"));
+        registry.respond(
+                "GET /schemas/ids/1/versions?deleted=true&subject=payments", 200, "[{\"subject\":\":.eu:payments\"}]");
+        registry.respond("GET /subjects/%3A.eu%3AA/versions/1?deleted=true", 200, "{\"schema\":\"iban\"}");
+        SchemaRegistryClient client = client();
+
+        assertEquals("user", client.byId(SchemaId.of(1), "users").text());
+        assertEquals(
+                Map.of("a", "iban"), client.byId(SchemaId.of(1), "payments").resolved());
+        assertEquals(
+                Map.of("a", "iban"),
+                client.byIdToWrite(SchemaId.of(1), "payments").resolved());
+    }
+
+    @Test
+    void shouldAskWithoutTheSubjectOnlyIfThatDoesNotFindTheId() {
+        registry.respond("GET /schemas/ids/1", 200, referring("a", "A"));
+        registry.respond("GET /schemas/ids/1?subject=dead", 404, "{\"error_code\":40403}");
+        registry.respond("GET /schemas/ids/1/versions?deleted=true&subject=dead", 404, "{\"error_code\":40403}");
+        registry.respond("GET /schemas/ids/1?subject=secret", 403, "{\"error_code\":40301}");
+        registry.respond("GET /subjects/A/versions/1?deleted=true", 200, "{\"schema\":\"name\"}");
+
+        assertEquals(Map.of("a", "name"), client().byId(SchemaId.of(1), "dead").resolved());
+        assertThrows(SchemaRegistryException.class, () -> client().byId(SchemaId.of(1), "secret"));
+    }
+
+    @Test
     void shouldTellARegistryWithoutGuidsFromAWrongAddress() {
-        Executable lookUp = () -> client().byId(SchemaId.of(new UUID(1, 2)));
+        Executable lookUp = () -> client().byId(SchemaId.of(new UUID(1, 2)), null);
 
         assertFalse(assertThrows(SchemaRegistryException.class, lookUp).isUnknownSchema());
         registry.respond("GET /schemas/types", 200, "[\"AVRO\"]");
@@ -146,7 +175,7 @@ class SchemaRegistryClientTest {
                             notices.add(line);
                             onNotice.run();
                         })
-                .byId(SchemaId.of(1));
+                .byId(SchemaId.of(1), null);
     }
 
     @Test
@@ -198,10 +227,10 @@ class SchemaRegistryClientTest {
         SchemaRegistryClient client =
                 client("schema.registry.url", "http://" + stopped.host() + ", http://" + registry.host());
 
-        assertEquals("a", client.byId(SchemaId.of(1)).text());
+        assertEquals("a", client.byId(SchemaId.of(1), null).text());
         SchemaRegistryException failure = assertThrows(
                 SchemaRegistryException.class, () -> client("schema.registry.url", "http://u:secret@" + stopped.host())
-                        .byId(SchemaId.of(1)));
+                        .byId(SchemaId.of(1), null));
         assertTrue(failure.isRetriable());
         assertTrue(
                 failure.getMessage().contains("does not answer at [http://" + stopped.host() + "]"),
@@ -216,14 +245,14 @@ class SchemaRegistryClientTest {
         SchemaRegistryClient client = client();
 
         SchemaRegistryException unknown =
-                assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(1)));
+                assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(1), null));
         assertEquals(40403, unknown.errorCode());
         assertEquals("Schema 1 not found", unknown.getMessage());
         assertFalse(unknown.isRetriable());
-        assertTrue(assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(2)))
+        assertTrue(assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(2), null))
                 .getMessage()
                 .contains("is not a schema registry"));
-        assertTrue(assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(3)))
+        assertTrue(assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(3), null))
                 .getMessage()
                 .contains("Check basic.auth"));
     }
@@ -232,23 +261,23 @@ class SchemaRegistryClientTest {
     void shouldLogInAsConfigured() {
         registry.respond("GET /schemas/ids/1", 200, "{\"schema\":\"a\"}");
 
-        client("schema.registry.url", "http://user:p%40ss@" + registry.host()).byId(SchemaId.of(1));
+        client("schema.registry.url", "http://user:p%40ss@" + registry.host()).byId(SchemaId.of(1), null);
         client("basic.auth.credentials.source", "USER_INFO", "basic.auth.user.info", "user:pass")
-                .byId(SchemaId.of(1));
+                .byId(SchemaId.of(1), null);
         client(
                         "schema.registry.basic.auth.credentials.source",
                         "USER_INFO",
                         "schema.registry.basic.auth.user.info",
                         "u:p")
-                .byId(SchemaId.of(1));
+                .byId(SchemaId.of(1), null);
         client(
                         "basic.auth.credentials.source",
                         "SASL_INHERIT",
                         "sasl.jaas.config",
                         "x.PlainLoginModule required" + " username=\"user\" password=\"p\\\"ss\";")
-                .byId(SchemaId.of(1));
+                .byId(SchemaId.of(1), null);
         client("bearer.auth.credentials.source", "STATIC_TOKEN", "bearer.auth.token", "token")
-                .byId(SchemaId.of(1));
+                .byId(SchemaId.of(1), null);
 
         assertEquals(
                 List.of("Basic dXNlcjpwQHNz", "Basic dXNlcjpwYXNz", "Basic dTpw", "Basic dXNlcjpwInNz", "Bearer token"),
@@ -265,8 +294,8 @@ class SchemaRegistryClientTest {
             SchemaRegistryClient both =
                     client("schema.registry.url", "http://" + registry.host() + ",http://" + healthy.host());
 
-            assertEquals("a", both.byId(SchemaId.of(1)).text());
-            assertTrue(assertThrows(SchemaRegistryException.class, () -> client().byId(SchemaId.of(1)))
+            assertEquals("a", both.byId(SchemaId.of(1), null).text());
+            assertTrue(assertThrows(SchemaRegistryException.class, () -> client().byId(SchemaId.of(1), null))
                     .isRetriable());
         }
     }

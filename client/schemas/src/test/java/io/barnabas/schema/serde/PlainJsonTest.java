@@ -57,8 +57,8 @@ class PlainJsonTest {
 
     static String show(SchemaText schema, byte[] payload) {
         byte[] indexes = new byte[schema.type() == SchemaType.PROTOBUF ? 1 : 0];
-        return new RecordJson(id -> schema, Map.of())
-                .apply(SchemaPrefix.join(SchemaPrefix.prepend(7, indexes), payload));
+        return new RecordJson((id, subject) -> schema, Map.of())
+                .apply("s", SchemaPrefix.join(SchemaPrefix.prepend(7, indexes), payload));
     }
 
     static byte[] store(SchemaText schema, String text) throws Exception {

@@ -47,8 +47,8 @@ class ProtobufFieldNamesTest {
                 "{'orderId': 7, 'lineItems': [{'unitPrice': 2}], 'byName': {'unitPrice': {'unitPrice': 3}}, 'tax': 'PT'}";
         byte[] data = SchemaPrefix.join(
                 SchemaPrefix.prepend(7, new byte[1]), PlainJsonTest.store(SCHEMA, json.replace('\'', '"')));
-        RecordJson decoder = new RecordJson(id -> SCHEMA, Map.of());
-        Content value = new Content(decoder.apply(data), true, decoder.namesOf(data));
+        RecordJson decoder = new RecordJson((id, subject) -> SCHEMA, Map.of());
+        Content value = new Content(decoder.apply("s", data), true, decoder.namesOf("s", data));
 
         assertEquals(
                 expected, new CelFilter(expression, Pattern::compile).test(new Sample(null, value, Map.of(), 0, 0, 0)));

@@ -40,8 +40,8 @@ class RecordTextTest {
             """;
 
     private static String json(SchemaText schema, byte[] value) {
-        return new RecordText(id -> schema)
-                .decode(SchemaPrefix.prepend(7, value))
+        return new RecordText((id, subject) -> schema)
+                .decode("s", SchemaPrefix.prepend(7, value))
                 .json();
     }
 
@@ -51,7 +51,7 @@ class RecordTextTest {
 
     private static String plain(SchemaType type, String schema, String hex) {
         byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex(hex.replace(" ", "")));
-        return new RecordJson(id -> SchemaText.of(type, schema), Map.of()).apply(data);
+        return new RecordJson((id, subject) -> SchemaText.of(type, schema), Map.of()).apply("s", data);
     }
 
     @Test
@@ -81,9 +81,10 @@ class RecordTextTest {
 
         assertArrayEquals(new byte[] {0, 0, 0, 1, 2, 9}, data);
         assertEquals(SchemaId.of(258), SchemaPrefix.schemaId(data));
-        assertThrows(RecordFormatException.class, () -> new RecordText(id -> null).decode(new byte[] {0, 1}));
-        assertThrows(RecordFormatException.class, () -> new RecordText(id -> null)
-                .decode("hello".getBytes(StandardCharsets.UTF_8)));
+        assertThrows(RecordFormatException.class, () -> new RecordText((id, subject) -> null)
+                .decode("s", new byte[] {0, 1}));
+        assertThrows(RecordFormatException.class, () -> new RecordText((id, subject) -> null)
+                .decode("s", "hello".getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test
@@ -92,8 +93,8 @@ class RecordTextTest {
         assertEquals("{ }", json(SchemaText.of(SchemaType.JSON, "{}"), "{ }".getBytes(StandardCharsets.UTF_8)));
         assertEquals(
                 new Decoded(SchemaId.of(7), SchemaType.AVRO, "1"),
-                new RecordText(id -> SchemaText.of(SchemaType.AVRO, "\"int\""))
-                        .decode(SchemaPrefix.prepend(7, new byte[] {2})));
+                new RecordText((id, subject) -> SchemaText.of(SchemaType.AVRO, "\"int\""))
+                        .decode("s", SchemaPrefix.prepend(7, new byte[] {2})));
     }
 
     @Test
@@ -120,14 +121,16 @@ class RecordTextTest {
         byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex("040002" + "0832"));
 
         // When
-        String error = assertThrows(RecordFormatException.class, () -> new RecordText(id -> schema).decode(data))
+        String error = assertThrows(
+                        RecordFormatException.class, () -> new RecordText((id, subject) -> schema).decode("s", data))
                 .getMessage();
 
         // Then
         assertTrue(error.contains("Order.Payment or Order.Refund") && error.contains("protobuf.message.0.1"), error);
         assertEquals(
                 "{\"paid\":50}",
-                new RecordJson(id -> schema, Map.of("protobuf.message.0.1", "Order.Payment")).apply(data));
+                new RecordJson((id, subject) -> schema, Map.of("protobuf.message.0.1", "Order.Payment"))
+                        .apply("s", data));
     }
 
     @Test
@@ -214,22 +217,24 @@ class RecordTextTest {
         byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex(start + element.repeat(4_000) + end));
 
         // When
-        RecordFormatException cut =
-                assertThrows(RecordFormatException.class, () -> new RecordJson(id -> text, Map.of()).apply(data));
+        RecordFormatException cut = assertThrows(
+                RecordFormatException.class, () -> new RecordJson((id, subject) -> text, Map.of()).apply("s", data));
 
         // Then
         assertTrue(cut.getMessage().contains("too long as JSON"), cut.getMessage());
-        assertTrue(new RecordText(id -> text).decode(data).json().length() > 1 << 20, "commands show all of it");
+        assertTrue(
+                new RecordText((id, subject) -> text).decode("s", data).json().length() > 1 << 20,
+                "commands show all of it");
     }
 
     @Test
     void shouldStopWhenItsTimeIsOver() {
         RecordText text = new RecordText(
-                id -> SchemaText.of(SchemaType.AVRO, "{\"type\":\"array\",\"items\":\"null\"}"),
+                (id, subject) -> SchemaText.of(SchemaType.AVRO, "{\"type\":\"array\",\"items\":\"null\"}"),
                 Map.of(),
                 input -> input.limit(Long.MAX_VALUE, 0));
         byte[] data = SchemaPrefix.prepend(7, HexFormat.of().parseHex("a01f00"));
-        assertThrows(RecordFormatException.class, () -> text.decode(data));
+        assertThrows(RecordFormatException.class, () -> text.decode("s", data));
     }
 
     @Test
@@ -245,15 +250,25 @@ class RecordTextTest {
     void shouldNotKeepManyLargeSchemas() {
         // Given
         List<Integer> asked = new ArrayList<>();
-        RecordText text = new RecordText(id -> {
+        RecordText text = new RecordText((id, subject) -> {
             asked.add(id.id());
             return SchemaText.of(SchemaType.AVRO, "\"null\"" + " ".repeat(500_000));
         });
 
         // When
-        List.of(1, 2, 3, 3, 1).forEach(id -> text.decode(SchemaPrefix.prepend(id, new byte[0])));
+        List.of(1, 2, 3, 3, 1).forEach(id -> text.decode("s", SchemaPrefix.prepend(id, new byte[0])));
 
         // Then
         assertEquals(List.of(1, 2, 3, 1), asked);
+    }
+
+    @Test
+    void shouldNotUseTheSchemaThatAnotherSubjectHasUnderTheSameId() {
+        RecordText text = new RecordText(
+                (id, subject) -> SchemaText.of(SchemaType.AVRO, subject.equals("a") ? "\"int\"" : "\"boolean\""));
+        byte[] data = SchemaPrefix.prepend(1, new byte[] {0});
+
+        assertEquals("0", text.decode("a", data).json());
+        assertEquals("false", text.decode("b", data).json());
     }
 }

@@ -69,7 +69,13 @@ class RegistryEncoderTest {
     }
 
     private void store(ObjectNode schema) {
-        registry.respond("GET /schemas/ids/" + schema.get("id"), 200, schema.toString());
+        respondToId(schema.get("id").asInt(), 200, schema.toString());
+    }
+
+    private void respondToId(int id, int status, String body) {
+        for (String query : List.of("", "?subject=orders-key", "?subject=orders-value")) {
+            registry.respond("GET /schemas/ids/" + id + query, status, body);
+        }
     }
 
     private void setLatest(ObjectNode schema) {
@@ -95,7 +101,7 @@ class RegistryEncoderTest {
     void shouldFindEncryptionRulesWithoutEncoding() {
         List<byte[]> examples = List.of(HEX.parseHex("0000000007000000"));
         registry.respond(LATEST, 404, "{\"error_code\": 40401}");
-        registry.respond("GET /schemas/ids/7", 404, "{\"error_code\": 40403}");
+        respondToId(7, 404, "{\"error_code\": 40403}");
         assertFalse(encoder.checkUnencrypted("orders", false, examples));
         ObjectNode schema = schema(7, "AVRO", "\"int\"");
         store(schema);
@@ -405,7 +411,7 @@ class RegistryEncoderTest {
         store(schema(5, type, SCHEMAS.get(type)));
         setLatest(schema(7, "AVRO", "\"int\""));
 
-        Editable editable = encoder.edit(HEX.parseHex(stored.replace(" ", "")));
+        Editable editable = encoder.edit("orders", false, HEX.parseHex(stored.replace(" ", "")));
 
         assertEquals(keepsBytes, editable.keepsBytes());
         assertEquals(expected, hex(editable.encoder().apply(edited)).strip());
@@ -425,7 +431,7 @@ class RegistryEncoderTest {
 
         assertRefused(
                 "lacks some of the stored data",
-                () -> encoder.edit(HEX.parseHex("0000000005" + payload.replace(" ", ""))));
+                () -> encoder.edit("orders", false, HEX.parseHex("0000000005" + payload.replace(" ", ""))));
     }
 
     @ParameterizedTest
@@ -441,14 +447,17 @@ class RegistryEncoderTest {
     void shouldRefuseToEditWhatProtobufsOwnDecoderDrops(String field, String payload, String what) {
         store(schema(5, "PROTOBUF", "message M { " + field + "; }"));
 
-        assertRefused("lacks some of the stored data", () -> encoder.edit(HEX.parseHex("000000000500" + payload)));
+        assertRefused(
+                "lacks some of the stored data",
+                () -> encoder.edit("orders", false, HEX.parseHex("000000000500" + payload)));
     }
 
     @Test
     void shouldEditAnAvroArrayInSeveralBlocksButNothingWithAnEncryptionRule() {
         ObjectNode schema = schema(5, "AVRO", "{\"type\": \"array\", \"items\": \"int\"}");
         store(schema);
-        assertFalse(encoder.edit(HEX.parseHex("00000000050202020400")).keepsBytes());
+        assertFalse(encoder.edit("orders", false, HEX.parseHex("00000000050202020400"))
+                .keepsBytes());
 
         schema.put("id", 6)
                 .putObject("ruleSet")
@@ -456,6 +465,6 @@ class RegistryEncoderTest {
                 .addObject()
                 .put("type", "ENCRYPT");
         store(schema);
-        assertThrows(SchemaRegistryException.class, () -> encoder.edit(HEX.parseHex("000000000600")));
+        assertThrows(SchemaRegistryException.class, () -> encoder.edit("orders", false, HEX.parseHex("000000000600")));
     }
 }

@@ -43,7 +43,6 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
 
     private final Topics topics;
     private ConnectorSettings settings;
-    private final FormatDetector detector;
     private final Duration maxDelay;
 
     private final Map<String, TopicFormat> formats = new HashMap<>();
@@ -63,7 +62,6 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         super(NAME, DATABASE);
         this.topics = topics;
         this.settings = settings;
-        this.detector = new FormatDetector(settings.registry()::byId, settings.client());
         this.maxDelay = maxDelay;
     }
 
@@ -155,6 +153,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
 
     private TopicFormat detect(String topic) throws IOException {
         String subject = topic + "-value";
+        FormatDetector detector = new FormatDetector(settings.registry().toRead(subject), settings.client());
         List<byte[]> values = sample(topic);
         if (!values.isEmpty()) {
             TopicFormat found =

@@ -24,7 +24,7 @@ final class KeyText {
     private Boolean hasSubject;
 
     KeyText(Function<SchemaId, SchemaText> schemas, Predicate<String> isSubject) {
-        this.decoder = new RecordText(schemas);
+        this.decoder = new RecordText((id, subject) -> schemas.apply(id));
         this.isSubject = isSubject;
     }
 
@@ -34,7 +34,7 @@ final class KeyText {
         byte[] key = SchemaPrefix.join(header == null ? null : header.value(), record.key());
         if (SchemaPrefix.isPresent(key) && (header != null || hasSubject(record.topic()))) {
             try {
-                return decoder.decode(key).json();
+                return decoder.decode(null, key).json();
             } catch (RecordFormatException e) {
                 return ofBytes(record.key());
             } catch (SchemaRegistryException e) {

@@ -26,6 +26,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private static final long serialVersionUID = 1;
 
+    private final String topic;
     private final TopicFormat format;
     private final List<RecordColumn> recordColumns;
     private final Registry registry;
@@ -42,11 +43,13 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
      * @param job null unless the statement is an INSERT of a named job
      */
     RecordReader(
+            String topic,
             TopicFormat format,
             List<RecordColumn> recordColumns,
             Registry registry,
             JobSettings job,
             TypeInformation<RowData> type) {
+        this.topic = topic;
         this.format = format;
         this.recordColumns = List.copyOf(recordColumns);
         this.registry = registry;
@@ -60,8 +63,8 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     }
 
     void open(MetricGroup metrics) {
-        values = format.newReader(registry::byId);
-        keys = new KeyText(registry::byId, subject -> registry.latest(subject) != null);
+        values = format.newReader(registry.toRead(topic + "-value"));
+        keys = new KeyText(registry.toRead(topic + "-key"), subject -> registry.latest(subject) != null);
         RowType row = format.row();
         fields = new RowData.FieldGetter[row.getFieldCount()];
         for (int i = 0; i < fields.length; i++) {

@@ -44,7 +44,7 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
     @Override
     public void open(SerializationSchema.InitializationContext context, KafkaSinkContext sinkContext) {
         converter.open(RuntimeConverter.Context.create(RecordWriter.class.getClassLoader()));
-        values = new RowWriter(format, row -> (Row) converter.toExternal(row), registry::byIdToWrite);
+        values = new RowWriter(format, row -> (Row) converter.toExternal(row), registry.toWrite(topic + "-value"));
     }
 
     @Override

@@ -68,7 +68,7 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
     @Override
     public ScanRuntimeProvider getScanRuntimeProvider(ScanContext context) {
         RecordReader reader = new RecordReader(
-                format, recordColumns, settings.registry(), settings.job(), context.createTypeInformation(type));
+                topic, format, recordColumns, settings.registry(), settings.job(), context.createTypeInformation(type));
         return new DataStreamScanProvider() {
             @Override
             public DataStream<RowData> produceDataStream(

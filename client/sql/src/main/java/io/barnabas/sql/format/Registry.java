@@ -8,6 +8,7 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -36,14 +37,14 @@ public final class Registry implements Serializable {
         this.retryTimeout = retryTimeout;
     }
 
-    /** @see SchemaRegistryClient#byId */
-    public SchemaText byId(SchemaId id) {
-        return sendRequest(() -> client().byId(id));
+    /** Finds the schemas that the keys or values with this subject name. */
+    public Function<SchemaId, SchemaText> toRead(String subject) {
+        return id -> sendRequest(() -> client().byId(id, subject));
     }
 
     /** @see SchemaRegistryClient#byIdToWrite */
-    public SchemaText byIdToWrite(SchemaId id) {
-        return sendRequest(() -> client().byIdToWrite(id));
+    public Function<SchemaId, SchemaText> toWrite(String subject) {
+        return id -> sendRequest(() -> client().byIdToWrite(id, subject));
     }
 
     /** @see SchemaRegistryClient#register */
@@ -68,12 +69,15 @@ public final class Registry implements Serializable {
     /** The latest version of a subject if the schema is an earlier one, or else null. */
     public SchemaId newer(String subject, SchemaId schema) {
         try {
-            SchemaRegistryClient.RegisteredSchema latest = client().latest(subject);
-            if (SchemaId.of(latest.id()).equals(schema)) {
+            String inContext = client().contextOf(schema, subject) + subject;
+            SchemaRegistryClient.RegisteredSchema latest = client().latest(inContext);
+            SchemaId id = SchemaId.of(latest.id());
+            // A table keeps only the id, which a subject of the same name in another context can have too.
+            if (id.equals(schema) || !client().byId(id, subject).equals(latest.schema())) {
                 return null;
             }
-            Integer version = client().versionOf(subject, client().byId(schema));
-            return version != null && version < latest.version() ? SchemaId.of(latest.id()) : null;
+            Integer version = client().versionOf(inContext, client().byId(schema, subject));
+            return version != null && version < latest.version() ? id : null;
         } catch (SchemaRegistryException e) {
             if (e.isRetriable()) {
                 throw e;

@@ -50,4 +50,33 @@ class RegistryTest {
             server.stop(0);
         }
     }
+
+    @Test
+    void shouldFindSchemasAndNewerVersionsInTheContextOfTheSubject() throws IOException {
+        Map<String, String> answers = Map.of(
+                "/schemas/ids/1?subject=t-value", "{'schema':'old'}",
+                "/schemas/ids/2?subject=t-value", "{'schema':'new'}",
+                "/schemas/ids/1/versions?deleted=true&subject=t-value", "[{'subject':':.eu:t-value'}]",
+                "/subjects/%3A.eu%3At-value/versions/latest", "{'id':2,'version':2,'schema':'new'}",
+                "/subjects/%3A.eu%3At-value?deleted=true", "{'version':1}");
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            String answer = answers.getOrDefault(exchange.getRequestURI().toString(), "{'schema':'other'}");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(answer.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try {
+            String url = "http://127.0.0.1:" + server.getAddress().getPort();
+            Registry registry = new Registry(Map.of("schema.registry.url", url), Duration.ZERO, true);
+
+            assertEquals("old", registry.toRead("t-value").apply(SchemaId.of(1)).text());
+            assertEquals(
+                    "old", registry.toWrite("t-value").apply(SchemaId.of(1)).text());
+            assertEquals(SchemaId.of(2), registry.newer("t-value", SchemaId.of(1)));
+        } finally {
+            server.stop(0);
+        }
+    }
 }

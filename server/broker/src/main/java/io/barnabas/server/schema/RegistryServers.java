@@ -56,7 +56,9 @@ final class RegistryServers {
     }
 
     private boolean exists(RestServer server, SchemaId id) throws IOException {
-        String path = (id.guid() == null ? "/schemas/ids/" : "/schemas/guids/") + id;
+        String path = (id.guid() == null ? "/schemas/ids/" : "/schemas/guids/")
+                + id
+                + (id.subject() == null ? "" : "?subject=" + id.subject());
         RestClient.Response response = server.send(client, "GET", path, null);
         if (response.status() == HttpURLConnection.HTTP_OK) {
             return true;

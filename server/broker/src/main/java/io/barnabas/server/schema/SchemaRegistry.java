@@ -9,6 +9,8 @@ import io.barnabas.storage.validation.SchemaId;
 import io.barnabas.storage.validation.SchemaIds;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -123,7 +125,7 @@ public final class SchemaRegistry implements SchemaIds {
         }
         Result result;
         try {
-            result = servers.exists(id) ? Result.EXISTS : Result.UNKNOWN;
+            result = exists(id) ? Result.EXISTS : Result.UNKNOWN;
             noteFailing(false, null);
         } catch (IOException | RuntimeException | Error e) {
             result = Result.NONE;
@@ -136,6 +138,17 @@ public final class SchemaRegistry implements SchemaIds {
         }
     }
 
+    /** Asks without the subject first, so that one answer serves all topics whose schemas are in the default context. */
+    private boolean exists(SchemaId id) throws IOException {
+        for (SchemaId question : new LinkedHashSet<>(List.of(id.in(null), id))) {
+            if (servers.exists(question)) {
+                remember(question);
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether no caller waits for the answer any more, because earlier lookups in the registry took too long. */
     private synchronized boolean isTooLate(SchemaId id) {
         Lookup question = lookups.get(id);
@@ -143,9 +156,6 @@ public final class SchemaRegistry implements SchemaIds {
     }
 
     private void onResult(SchemaId id, Result result) {
-        if (result == Result.EXISTS) {
-            remember(id);
-        }
         Lookup question;
         synchronized (this) {
             question = lookups.remove(id);

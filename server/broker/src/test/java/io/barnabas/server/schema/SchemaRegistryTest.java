@@ -60,7 +60,11 @@ class SchemaRegistryTest {
     private void respond(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         int id = Integer.parseInt(path.substring(path.lastIndexOf('/') + 1));
-        boolean exists = registered.contains(id);
+        // The context .eu has the subject payments-value, with the id 9.
+        boolean exists = registered.contains(id)
+                || (id == 9
+                        && "subject=payments-value"
+                                .equals(exchange.getRequestURI().getQuery()));
         requests.add(id + " " + exchange.getRequestHeaders().getFirst("Authorization"));
         try {
             assertTrue(gate.await(10, TimeUnit.SECONDS));
@@ -222,5 +226,25 @@ class SchemaRegistryTest {
         assertEquals(Result.EXISTS, registry.query(guid).join());
         assertTrue(registry.isKnown(guid));
         assertFalse(registry.isKnown(new SchemaId(0, new UUID(1, 3))));
+    }
+
+    @Test
+    void shouldFindAnIdInTheContextOfItsSubjectOnly() {
+        // Given
+        SchemaRegistry registry = registry("confluent.schema.registry.url=" + url());
+        registered.add(1);
+        SchemaId payment = SchemaId.of(9).in("payments-value");
+
+        // When
+        assertEquals(Result.EXISTS, registry.query(payment).join());
+        assertEquals(Result.UNKNOWN, registry.query(payment.in("users-value")).join());
+        assertEquals(
+                Result.EXISTS,
+                registry.query(SchemaId.of(1).in("payments-value")).join());
+
+        // Then
+        assertTrue(registry.isKnown(payment));
+        assertFalse(registry.isKnown(SchemaId.of(9)));
+        assertTrue(registry.isKnown(SchemaId.of(1)), "an id of the default context is known for all topics");
     }
 }

@@ -120,7 +120,14 @@ final class MessageEditing {
         Map<String, StoredPart> parts = new LinkedHashMap<>();
         for (Part part : Part.values()) {
             if (part.isIn(message)) {
-                parts.put(part.noun, StoredPart.of(part, message, MessageSending.format(request, part), encoders));
+                parts.put(
+                        part.noun,
+                        StoredPart.of(
+                                request.parameter("topic"),
+                                part,
+                                message,
+                                MessageSending.format(request, part),
+                                encoders));
             }
         }
         for (int i = 0; i < message.headers().size(); i++) {

@@ -37,7 +37,8 @@ record StoredPart(EditedText text, String note, boolean keepsBytes, Function<Str
      *
      * @param encoders null if the broker has no schema registry
      */
-    static StoredPart of(Part part, Message message, FieldFormat format, Supplier<SchemaEncoder> encoders) {
+    static StoredPart of(
+            String topic, Part part, Message message, FieldFormat format, Supplier<SchemaEncoder> encoders) {
         byte[] data = part.withPrefix(message);
         SchemaId id = SchemaId.read(ByteBuffer.wrap(data));
         if (!format.usesSchemas() || (format == FieldFormat.AUTOMATIC && !part.namesPossibleSchema(message))) {
@@ -46,7 +47,7 @@ record StoredPart(EditedText text, String note, boolean keepsBytes, Function<Str
             return locked("It cannot be decoded with a schema registry.");
         }
         try {
-            Editable editable = encoders.get().edit(data);
+            Editable editable = encoders.get().edit(topic, part == Part.KEY, data);
             return withText(editable.json(), "schema " + id, editable.keepsBytes(), editable.encoder());
         } catch (RuntimeException e) {
             return locked(Format.cut(String.valueOf(e.getMessage()), MAX_PROBLEM_CHARS));

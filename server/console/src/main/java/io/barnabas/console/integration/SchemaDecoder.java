@@ -7,7 +7,7 @@ import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.validation.SchemaId;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Converts keys and values with a schema into JSON. Thread-safe. */
 public final class SchemaDecoder {
@@ -18,7 +18,7 @@ public final class SchemaDecoder {
     /** The time for which the registry is skipped after a failure. Otherwise each message of a page would wait for its own timeout. */
     private static final long BACKOFF_MS = 10_000;
 
-    private final Function<byte[], String> converter;
+    private final BiFunction<String, byte[], String> converter;
     private final Time time;
     private volatile long silentUntilMs = Long.MIN_VALUE;
 
@@ -35,10 +35,10 @@ public final class SchemaDecoder {
     }
 
     /**
-     * @param converter returns JSON. It throws {@link UncheckedIOException} if the
+     * @param converter returns JSON for a subject and data. It throws {@link UncheckedIOException} if the
      *     registry does not answer, and other exceptions if the bytes do not fit their schema. Null if there is no registry
      */
-    public SchemaDecoder(Function<byte[], String> converter, Time time) {
+    public SchemaDecoder(BiFunction<String, byte[], String> converter, Time time) {
         this.converter = converter;
         this.time = time;
     }
@@ -61,9 +61,10 @@ public final class SchemaDecoder {
     /**
      * Returns null if the data has no schema.
      *
+     * @param subject that of the key or value, which selects the context in which the registry looks for an id
      * @param header the record header that names the schema in place of the data's first bytes; empty if there is none
      */
-    public Decoded decode(byte[] header, byte[] data) {
+    public Decoded decode(String subject, byte[] header, byte[] data) {
         SchemaId id = SchemaId.read(ByteBuffer.wrap(header.length == 0 ? data : header));
         if (converter == null || id == null) {
             return null;
@@ -76,12 +77,12 @@ public final class SchemaDecoder {
                     .put(header)
                     .put(data)
                     .array();
-            String json = converter.apply(bytes);
+            String json = converter.apply(subject, bytes);
             return new Decoded(
                     id,
                     json,
                     null,
-                    converter instanceof FieldNames.Source source ? source.namesOf(bytes) : FieldNames.NONE);
+                    converter instanceof FieldNames.Source source ? source.namesOf(subject, bytes) : FieldNames.NONE);
         } catch (UncheckedIOException e) {
             silentUntilMs = time.milliseconds() + BACKOFF_MS;
             return new Decoded(id, null, e.getMessage());
@@ -95,34 +96,34 @@ public final class SchemaDecoder {
     }
 
     /** Loads the classes at the first call. */
-    private static final class LazyConverter implements Function<byte[], String>, FieldNames.Source {
+    private static final class LazyConverter implements BiFunction<String, byte[], String>, FieldNames.Source {
         private final KafkaConfig config;
 
         @GuardedBy("this")
-        private Function<byte[], String> converter;
+        private BiFunction<String, byte[], String> converter;
 
         LazyConverter(KafkaConfig config) {
             this.config = config;
         }
 
         @Override
-        public String apply(byte[] bytes) {
-            return converter().apply(bytes);
+        public String apply(String subject, byte[] bytes) {
+            return converter().apply(subject, bytes);
         }
 
         @Override
-        public FieldNames namesOf(byte[] bytes) {
-            return ((FieldNames.Source) converter()).namesOf(bytes);
+        public FieldNames namesOf(String subject, byte[] bytes) {
+            return ((FieldNames.Source) converter()).namesOf(subject, bytes);
         }
 
         @SuppressWarnings("unchecked")
-        private synchronized Function<byte[], String> converter() {
+        private synchronized BiFunction<String, byte[], String> converter() {
             if (converter == null) {
                 try {
-                    converter = (Function<byte[], String>) SchemaLibraries.create(CONVERTER, config);
+                    converter = (BiFunction<String, byte[], String>) SchemaLibraries.create(CONVERTER, config);
                 } catch (IllegalStateException e) {
                     // Another attempt for each message would flood the log.
-                    converter = bytes -> {
+                    converter = (subject, bytes) -> {
                         throw e;
                     };
                 }

@@ -113,12 +113,12 @@ public enum FieldFormat {
 
     /** Converts the result of {@link #encode} back to text. */
     public String decode(byte[] bytes) {
-        return decode(Field.of(bytes), new byte[0], SchemaDecoder.NONE::decode).text();
+        return decode(Field.of(bytes), new byte[0], (header, data) -> null).text();
     }
 
     /**
      * @param schemaHeader the record header that names the field's schema; empty if there is none
-     * @param schemas a method of {@link SchemaDecoder}
+     * @param schemas decodes a header and data as {@link SchemaDecoder} does
      */
     DecodedField decode(Field field, byte[] schemaHeader, BiFunction<byte[], byte[], Decoded> schemas) {
         if (field.size() < 0) {

@@ -11,6 +11,8 @@ import java.util.function.Supplier;
 /** Decodes the keys and values of one request in the formats that the user has chosen. Not thread-safe. */
 final class MessageDecoder {
     private final String topic;
+    private final String keySubject;
+    private final String valueSubject;
     private final FieldFormat keyFormat;
     private final FieldFormat valueFormat;
     private final SchemaDecoder schemas;
@@ -23,6 +25,8 @@ final class MessageDecoder {
                     "This broker has no schema registry. Set confluent.schema.registry.url.");
         }
         this.topic = topic;
+        keySubject = topic + "-key";
+        valueSubject = topic + "-value";
         this.keyFormat = keyFormat;
         this.valueFormat = valueFormat;
         this.schemas = schemas;
@@ -44,7 +48,7 @@ final class MessageDecoder {
     DecodedField key(Field key, byte[] schemaHeader) {
         return keyFormat == FieldFormat.AUTOMATIC && CoordinatorJson.decodes(topic)
                 ? CoordinatorJson.decode(topic, key, null)
-                : decode(keyFormat, key, schemaHeader);
+                : decode(keyFormat, keySubject, key, schemaHeader);
     }
 
     DecodedField value(Message message) {
@@ -54,7 +58,7 @@ final class MessageDecoder {
     DecodedField value(Supplier<Field> key, Field value, byte[] schemaHeader) {
         return valueFormat == FieldFormat.AUTOMATIC && CoordinatorJson.decodes(topic)
                 ? CoordinatorJson.decode(topic, key.get(), value)
-                : decode(valueFormat, value, schemaHeader);
+                : decode(valueFormat, valueSubject, value, schemaHeader);
     }
 
     /** A header that names a schema has no data to decode. */
@@ -62,12 +66,14 @@ final class MessageDecoder {
         boolean namesSchema =
                 header.name().equals(SchemaId.KEY_HEADER) || header.name().equals(SchemaId.VALUE_HEADER);
         return FieldFormat.AUTOMATIC.decode(
-                header.value(), new byte[0], (namesSchema ? SchemaDecoder.NONE : schemas)::decode);
+                header.value(),
+                new byte[0],
+                (none, data) -> namesSchema ? null : schemas.decode(valueSubject, none, data));
     }
 
-    private DecodedField decode(FieldFormat format, Field field, byte[] schemaHeader) {
+    private DecodedField decode(FieldFormat format, String subject, Field field, byte[] schemaHeader) {
         return format.decode(field, schemaHeader, (header, data) -> {
-            Decoded decoded = schemas.decode(header, data);
+            Decoded decoded = schemas.decode(subject, header, data);
             hasMissedRegistry |= decoded != null && decoded.json() == null && schemas.isRegistryDown();
             return decoded;
         });

@@ -75,7 +75,7 @@ class MessageEditingTest {
 
     private final class FakeEncoder implements SchemaEncoder {
         @Override
-        public Editable edit(byte[] data) {
+        public Editable edit(String topic, boolean isKey, byte[] data) {
             String json = new String(data, UTF_8).substring(SCHEMA.length());
             if (isRegistryDown || json.contains("unknown")) {
                 throw new IllegalStateException("It would lose data.");

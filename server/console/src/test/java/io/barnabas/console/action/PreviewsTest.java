@@ -90,7 +90,7 @@ class PreviewsTest {
         }
 
         @Override
-        public Editable edit(byte[] data) {
+        public Editable edit(String topic, boolean isKey, byte[] data) {
             throw new UnsupportedOperationException("MessageEditingTest has the edits");
         }
 

@@ -69,7 +69,7 @@ class ReplayTest {
                     Map::of,
                     null,
                     new SchemaDecoder(
-                            bytes -> {
+                            (subject, bytes) -> {
                                 throw new UncheckedIOException(new IOException("down"));
                             },
                             cluster.time),

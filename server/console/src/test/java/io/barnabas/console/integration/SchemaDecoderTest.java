@@ -38,12 +38,12 @@ class SchemaDecoderTest {
 
     @Test
     void shouldDecodeOnlyWhatHasASchema() {
-        SchemaDecoder decoder = new SchemaDecoder(bytes -> "{}", time);
+        SchemaDecoder decoder = new SchemaDecoder((subject, bytes) -> "{}", time);
 
-        assertEquals(new Decoded(SchemaId.of(258), "{}", null), decoder.decode(NO_HEADER, WITH_SCHEMA));
-        assertNull(decoder.decode(NO_HEADER, new byte[] {0, 0, 0, 1}));
-        assertNull(decoder.decode(NO_HEADER, new byte[] {1, 0, 0, 1, 2}));
-        assertNull(SchemaDecoder.NONE.decode(NO_HEADER, WITH_SCHEMA));
+        assertEquals(new Decoded(SchemaId.of(258), "{}", null), decoder.decode("s", NO_HEADER, WITH_SCHEMA));
+        assertNull(decoder.decode("s", NO_HEADER, new byte[] {0, 0, 0, 1}));
+        assertNull(decoder.decode("s", NO_HEADER, new byte[] {1, 0, 0, 1, 2}));
+        assertNull(SchemaDecoder.NONE.decode("s", NO_HEADER, WITH_SCHEMA));
     }
 
     @Test
@@ -83,13 +83,13 @@ class SchemaDecoderTest {
         settings.put("confluent.schema.registry.ssl.enabled.protocols", "TLSv1.3");
         try {
             // When
-            Decoded decoded = SchemaDecoder.of(KafkaConfig.of(settings), time).decode(NO_HEADER, WITH_SCHEMA);
+            Decoded decoded = SchemaDecoder.of(KafkaConfig.of(settings), time).decode("s", NO_HEADER, WITH_SCHEMA);
 
             // Then
             assertEquals(new Decoded(SchemaId.of(258), "-4", null), decoded);
             settings.put("confluent.ssl.enabled.protocols", "TLSv1.3");
             assertNull(SchemaDecoder.of(KafkaConfig.of(settings), time)
-                    .decode(NO_HEADER, WITH_SCHEMA)
+                    .decode("s", NO_HEADER, WITH_SCHEMA)
                     .json());
         } finally {
             registry.stop(0);
@@ -100,14 +100,14 @@ class SchemaDecoderTest {
     void shouldGoOnAfterDataThatDoesNotFit() {
         AtomicInteger calls = new AtomicInteger();
         SchemaDecoder decoder = new SchemaDecoder(
-                bytes -> {
+                (subject, bytes) -> {
                     calls.incrementAndGet();
                     throw new IllegalStateException("too short");
                 },
                 time);
 
-        assertEquals(new Decoded(SchemaId.of(258), null, "too short"), decoder.decode(NO_HEADER, WITH_SCHEMA));
-        decoder.decode(NO_HEADER, WITH_SCHEMA);
+        assertEquals(new Decoded(SchemaId.of(258), null, "too short"), decoder.decode("s", NO_HEADER, WITH_SCHEMA));
+        decoder.decode("s", NO_HEADER, WITH_SCHEMA);
 
         assertEquals(2, calls.get());
     }
@@ -117,20 +117,20 @@ class SchemaDecoderTest {
         // Given
         AtomicInteger calls = new AtomicInteger();
         SchemaDecoder decoder = new SchemaDecoder(
-                bytes -> {
+                (subject, bytes) -> {
                     calls.incrementAndGet();
                     throw new UncheckedIOException("no answer", new IOException());
                 },
                 time);
 
         // When
-        decoder.decode(NO_HEADER, WITH_SCHEMA);
-        decoder.decode(NO_HEADER, WITH_SCHEMA);
+        decoder.decode("s", NO_HEADER, WITH_SCHEMA);
+        decoder.decode("s", NO_HEADER, WITH_SCHEMA);
 
         // Then
         assertEquals(1, calls.get());
         time.pass(10, TimeUnit.SECONDS);
-        decoder.decode(NO_HEADER, WITH_SCHEMA);
+        decoder.decode("s", NO_HEADER, WITH_SCHEMA);
         assertEquals(2, calls.get());
     }
 }

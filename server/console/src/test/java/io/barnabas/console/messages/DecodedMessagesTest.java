@@ -48,7 +48,7 @@ class DecodedMessagesTest {
     private boolean isRegistryDown;
     private long offset;
 
-    private String decode(byte[] bytes) {
+    private String decode(String subject, byte[] bytes) {
         if (isRegistryDown) {
             throw new UncheckedIOException("refused", new IOException());
         }

@@ -72,7 +72,7 @@ class FilteredSearchTest {
             1,
             new Templates());
 
-    private String decode(byte[] bytes) {
+    private String decode(String subject, byte[] bytes) {
         nowMs.addAndGet(decodingMs);
         // As in Avro, the bytes do not have the names of fields and the symbols of enums.
         return new String(bytes, UTF_8)

@@ -181,8 +181,8 @@ class MessagesPageTest {
         String guid = "01" + "00".repeat(15) + "02";
         List<String> decoded = new ArrayList<>();
         page = page(new SchemaDecoder(
-                bytes -> {
-                    decoded.add(HexFormat.of().formatHex(bytes));
+                (subject, bytes) -> {
+                    decoded.add(subject + " " + HexFormat.of().formatHex(bytes));
                     return "{}";
                 },
                 Time.SYSTEM));
@@ -199,7 +199,7 @@ class MessagesPageTest {
         String html = html("topic", "orders");
 
         // Then
-        assertEquals(List.of("0000000007", guid + "020276"), decoded);
+        assertEquals(List.of("orders-key 0000000007", "orders-value " + guid + "020276"), decoded);
         assertTrue(html.contains("schema 00000000-0000-0000-0000-000000000002"), html);
     }
 
@@ -207,7 +207,7 @@ class MessagesPageTest {
     void shouldFindMessagesAndSaySoWhileTheRegistryIsAway() {
         // Given
         page = page(new SchemaDecoder(
-                bytes -> {
+                (subject, bytes) -> {
                     throw new UncheckedIOException("the schema registry does not answer", new IOException());
                 },
                 Time.SYSTEM));

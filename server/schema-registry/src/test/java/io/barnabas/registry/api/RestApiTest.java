@@ -74,7 +74,7 @@ class RestApiTest {
                 "schema.registry.url", url,
                 "schema.registry.ssl.truststore.location", keyStore(),
                 "schema.registry.ssl.truststore.password", STORE_PASSWORD));
-        return assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(1)))
+        return assertThrows(SchemaRegistryException.class, () -> client.byId(SchemaId.of(1), null))
                 .errorCode();
     }
 

@@ -54,6 +54,7 @@ public final class RecordSchemas {
      * @param buffers where decompression takes its arrays from
      */
     public static RecordSchemas read(
+            String topic,
             MemoryRecords records,
             SchemaFields fields,
             SchemaIds schemaIds,
@@ -67,7 +68,7 @@ public final class RecordSchemas {
                         .firstBatch();
             }
             if (batch != null && batch.isValid()) {
-                schemas.read(batch, fields, buffers);
+                schemas.read(topic, batch, fields, buffers);
             }
         } catch (InvalidRecordException | CorruptRecordException | BatchRewriter.BatchTooLargeException e) {
             return new RecordSchemas(schemaIds);
@@ -75,9 +76,9 @@ public final class RecordSchemas {
         return schemas;
     }
 
-    private void read(RecordBatch batch, SchemaFields fields, BufferSupplier buffers) {
-        Field key = new Field("key", SchemaId.KEY_HEADER);
-        Field value = new Field("value", SchemaId.VALUE_HEADER);
+    private void read(String topic, RecordBatch batch, SchemaFields fields, BufferSupplier buffers) {
+        Field key = new Field(topic, "key", SchemaId.KEY_HEADER);
+        Field value = new Field(topic, "value", SchemaId.VALUE_HEADER);
         RecordCursor.StartListener listener = new RecordCursor.StartListener() {
             @Override
             public void onKeyAndValue(ByteBuffer keyStart, ByteBuffer valueStart) {
@@ -102,6 +103,7 @@ public final class RecordSchemas {
     /** The key or the value of the current record. */
     private final class Field {
         private final String name;
+        private final String subject;
         private final String headerName;
         private final ByteBuffer header;
         /** The first bytes of the field; null if it is missing or not validated. */
@@ -109,8 +111,9 @@ public final class RecordSchemas {
 
         private boolean hasHeader;
 
-        Field(String name, String header) {
+        Field(String topic, String name, String header) {
             this.name = name;
+            this.subject = topic + "-" + name;
             this.headerName = "header " + header;
             this.header = ByteBuffer.wrap(header.getBytes(StandardCharsets.UTF_8));
         }
@@ -127,22 +130,22 @@ public final class RecordSchemas {
         void onHeader(ByteBuffer found, ByteBuffer value) {
             if (start != null && found.equals(header)) {
                 hasHeader = true;
-                check(headerName, value);
+                check(headerName, subject, value);
             }
         }
 
         void end() {
             if (start != null && !hasHeader) {
-                check(name, start);
+                check(name, subject, start);
             }
         }
     }
 
-    private void check(String field, @Nullable ByteBuffer start) {
+    private void check(String field, String subject, @Nullable ByteBuffer start) {
         SchemaId id = start == null ? null : SchemaId.read(start);
         if (id != null) {
-            if (!schemaIds.isKnown(id)) {
-                onUnknown(field, id);
+            if (!schemaIds.isKnown(id) && !schemaIds.isKnown(id.in(subject))) {
+                onUnknown(field, id.in(subject));
             }
         } else if (start != null && start.limit() <= Integer.BYTES) {
             add(errors, "The " + field + " has only " + start.limit() + " bytes, too few for a schema id");

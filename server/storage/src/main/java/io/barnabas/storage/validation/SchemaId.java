@@ -10,12 +10,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id 0 if there is a GUID
  * @param guid null if there is an id
+ * @param subject that of the key or value, in whose context the id is looked up; null for the default context
  */
-public record SchemaId(int id, @Nullable UUID guid) {
+public record SchemaId(int id, @Nullable UUID guid, @Nullable String subject) {
     /** The record header that names the key's schema in place of the key's first bytes. */
     public static final String KEY_HEADER = "__key_schema_id";
     /** The record header that names the value's schema in place of the value's first bytes. */
     public static final String VALUE_HEADER = "__value_schema_id";
+
+    public SchemaId(int id, @Nullable UUID guid) {
+        this(id, guid, null);
+    }
+
+    /** The same id with another subject. A GUID stays as it is, because it is valid in all contexts. */
+    public SchemaId in(@Nullable String other) {
+        return guid == null ? new SchemaId(id, null, other) : this;
+    }
 
     public static SchemaId of(int id) {
         return new SchemaId(id, null);

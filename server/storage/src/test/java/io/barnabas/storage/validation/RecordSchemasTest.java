@@ -15,6 +15,7 @@ import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.common.record.compression.BufferSupplier;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,16 +32,18 @@ class RecordSchemasTest {
     private static final int MAX_MESSAGE_SIZE = 1_000_000;
 
     private final Set<Integer> requested = new TreeSet<>();
+    private final Set<SchemaId> questions = new HashSet<>();
     private final Map<Integer, SchemaIds.Result> responses = new HashMap<>();
     private final SchemaIds schemaIds = new SchemaIds() {
         @Override
         public boolean isKnown(SchemaId id) {
-            return id.id() == 1 || new UUID(0, 1).equals(id.guid());
+            return id.id() == 1 || id.equals(SchemaId.of(5000).in("t-value")) || new UUID(0, 1).equals(id.guid());
         }
 
         @Override
         public CompletableFuture<Result> query(SchemaId id) {
-            assertTrue(requested.add(id.id()), "asked once");
+            assertTrue(questions.add(id), "asked once");
+            requested.add(id.id());
             return CompletableFuture.completedFuture(responses.getOrDefault(id.id(), Result.UNKNOWN));
         }
     };
@@ -50,7 +53,7 @@ class RecordSchemasTest {
     }
 
     private RecordValidationException verdict(SchemaFields fields, MemoryRecords records) {
-        return RecordSchemas.read(records, fields, schemaIds, MAX_MESSAGE_SIZE, BufferSupplier.NO_CACHING)
+        return RecordSchemas.read("t", records, fields, schemaIds, MAX_MESSAGE_SIZE, BufferSupplier.NO_CACHING)
                 .verdict()
                 .join();
     }
@@ -210,5 +213,18 @@ class RecordSchemasTest {
         damaged.buffer().put(last, (byte) ~damaged.buffer().get(last));
         assertNull(verdict(SchemaFields.KEY_AND_VALUE, damaged));
         assertFalse(damaged.firstBatch().isValid());
+    }
+
+    @Test
+    void shouldLookUpAnIdWithTheSubjectOfItsKeyOrValue() {
+        MemoryRecords records = new RecordBatchBuilder(Compression.NONE)
+                .append(1000, withSchema(5000), withSchema(5000))
+                .build();
+
+        assertNull(verdict(SchemaFields.of(false, true), records));
+        assertEquals(
+                Errors.INVALID_RECORD,
+                verdict(SchemaFields.KEY_AND_VALUE, records).error());
+        assertEquals(Set.of(SchemaId.of(5000).in("t-key")), questions);
     }
 }

@@ -7,7 +7,6 @@ import io.barnabas.common.Time;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.console.groups.MemberAssignment;
-import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.messages.Message.Field;
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.SchemaId;
@@ -26,7 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -90,11 +89,11 @@ class DecodersFuzzTest {
         try {
             byte[] value = SchemaPrefix.prepend(
                     1, Arrays.copyOfRange(bytes, Math.min(valueAt + 1, bytes.length), bytes.length));
-            show(DECODERS.get(schema).apply(value).getBytes(StandardCharsets.UTF_8));
+            show(DECODERS.get(schema).apply("s", value).getBytes(StandardCharsets.UTF_8));
             // The form of the command-line tools, with the console's limits.
             var text = RecordJson.class.getDeclaredField("text");
             text.setAccessible(true);
-            ((RecordText) text.get(DECODERS.get(schema))).decode(value);
+            ((RecordText) text.get(DECODERS.get(schema))).decode("s", value);
         } catch (RecordFormatException e) {
             // The page shows its message.
         }
@@ -102,9 +101,9 @@ class DecodersFuzzTest {
 
     /** The console's decoder with its limits, but without a registry. */
     private static RecordJson decoderOf(SchemaText schema) throws ReflectiveOperationException {
-        Constructor<RecordJson> constructor = RecordJson.class.getDeclaredConstructor(Function.class, Map.class);
+        Constructor<RecordJson> constructor = RecordJson.class.getDeclaredConstructor(BiFunction.class, Map.class);
         constructor.setAccessible(true);
-        return constructor.newInstance((Function<SchemaId, SchemaText>) id -> schema, Map.of());
+        return constructor.newInstance((BiFunction<SchemaId, String, SchemaText>) (id, subject) -> schema, Map.of());
     }
 
     private static void search(byte[] input) throws IOException {
@@ -124,7 +123,7 @@ class DecodersFuzzTest {
     private static void show(byte[] value) {
         Field field = Field.of(value);
         for (FieldFormat format : FieldFormat.values()) {
-            DecodedField decoded = format.decode(field, new byte[0], SchemaDecoder.NONE::decode);
+            DecodedField decoded = format.decode(field, new byte[0], (header, data) -> null);
             FieldText.of(decoded);
             Columns columns = new Columns(decoded, decoded, List.of());
             columns.cells(columns.offered());

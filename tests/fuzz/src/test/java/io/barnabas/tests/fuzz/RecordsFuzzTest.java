@@ -59,7 +59,8 @@ class RecordsFuzzTest {
                 (settings & 32) != 0);
         try {
             ProduceRequestRecords.batchOf((short) (3 * (settings >> 6 & 3)), received);
-            RecordSchemas.read(received, SchemaFields.KEY_AND_VALUE, SchemaIds.UNAVAILABLE, MAX_BATCH_BYTES, BUFFERS);
+            RecordSchemas.read(
+                    "t", received, SchemaFields.KEY_AND_VALUE, SchemaIds.UNAVAILABLE, MAX_BATCH_BYTES, BUFFERS);
             return VALIDATOR.validate(received, config, AppendOrigin.CLIENT, NOW_MS);
         } catch (ApiException e) {
             return null;

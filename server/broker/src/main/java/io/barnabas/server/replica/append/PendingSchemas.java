@@ -109,6 +109,11 @@ final class PendingSchemas implements AppendCheck {
         return log == null || ids == null || fields == SchemaFields.NONE
                 ? null
                 : RecordSchemas.read(
-                        append.records(), fields, ids, log.config().maxMessageBytes(), BUFFERS.limitedBy(budget));
+                        append.topic(),
+                        append.records(),
+                        fields,
+                        ids,
+                        log.config().maxMessageBytes(),
+                        BUFFERS.limitedBy(budget));
     }
 }
