@@ -45,6 +45,7 @@ final class AvroMessageReader implements MessageReader {
     private final MessageReader lines;
     private final Map<String, String> settings;
     private final SchemaRegistryClient registry;
+    private final Consumer<String> notices;
     private final Encoder keys;
     private final Encoder values;
     private int lineNumber;
@@ -64,6 +65,7 @@ final class AvroMessageReader implements MessageReader {
             throws IOException {
         this.lines = lines;
         this.settings = settings;
+        this.notices = notices;
         try {
             registry = registry(settings, notices);
             boolean hasKeys = settings.getOrDefault("parse.key", "false").trim().equalsIgnoreCase("true");
@@ -108,7 +110,7 @@ final class AvroMessageReader implements MessageReader {
             throw new IllegalArgumentException("The schema " + id + " is not an Avro schema but " + text.type());
         }
         AvroSchema schema = AvroSchema.parse(text);
-        AvroSubjects subjects = new AvroSubjects(registry, settings, isKey);
+        AvroSubjects subjects = new AvroSubjects(registry, settings, isKey, notices);
         Map<String, AvroSubjects.Target> targets = new HashMap<>();
         return (topic, line, headers) -> {
             byte[] value = AvroJson.fromJson(schema.schema(), json(line));

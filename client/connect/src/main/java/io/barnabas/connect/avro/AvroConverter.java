@@ -6,6 +6,7 @@ import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.Unit;
 import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.AvroFraming;
@@ -27,12 +28,15 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.DataException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores keys and values in Avro and their schemas in the registry. Its settings and records are those of Confluent's converter of
  * the same name.
  */
 public final class AvroConverter extends RegistryConverter {
+    private static final Logger LOG = LoggerFactory.getLogger(AvroConverter.class);
     private static final String LATEST = "use.latest.version";
     private static final String LATEST_WITH_METADATA = "use.latest.with.metadata";
     /** The registry's answers that a schema is not in its subject, incompatible, or invalid. */
@@ -66,7 +70,7 @@ public final class AvroConverter extends RegistryConverter {
         super.configure(settings, isKey);
         options = ConverterOptions.of(settings);
         try {
-            subjects = new AvroSubjects(registry(), settings, isKey);
+            subjects = new AvroSubjects(registry(), settings, isKey, LOG::warn);
             latestVersions = latestVersions(settings, isKey);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(e.getMessage());
@@ -82,7 +86,7 @@ public final class AvroConverter extends RegistryConverter {
         Map<String, Object> reading = new HashMap<>(
                 Map.of("auto.register.schemas", false, "latest.compatibility.strict", false, LATEST, true));
         reading.put(LATEST_WITH_METADATA, metadata);
-        return new AvroSubjects(registry(), reading, isKey);
+        return new AvroSubjects(registry(), reading, isKey, LOG::warn);
     }
 
     @Override
@@ -115,14 +119,29 @@ public final class AvroConverter extends RegistryConverter {
                 headers.add(name, guid);
             });
         } catch (SchemaRegistryException e) {
+            throwIfMeaningChanged(topic, e);
             if (!SCHEMA_REFUSED.contains(e.errorCode())) {
                 throw registryError(topic, e);
             }
             throw new DataException(describe(topic) + " has a schema that cannot be registered: " + e.getMessage(), e);
         } catch (ClassCastException | AvroRuntimeException | RecordFormatException e) {
+            throwIfMeaningChanged(topic, e);
             throw new DataException(describe(topic) + " does not fit its schema: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
+        }
+    }
+
+    /** A changed column affects all later records, so the task must not skip them as bad ones. */
+    private void throwIfMeaningChanged(String topic, RuntimeException refusal) {
+        if (String.valueOf(refusal.getMessage()).contains("(" + Unit.MEANING_CHANGED + ")")) {
+            throw taskError(
+                    describe(topic) + " has another scale, time unit or logical type than its subject. No record is"
+                            + " skipped. To convert values to the subject's scales and units, set the converter's"
+                            + " auto.register.schemas=false and use.latest.version=true. Or, if all consumers read each"
+                            + " record with its own schema, register the change with the subject's compatibility set"
+                            + " to NONE. Then restart the task. " + refusal.getMessage(),
+                    refusal);
         }
     }
 

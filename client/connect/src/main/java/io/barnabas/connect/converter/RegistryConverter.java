@@ -121,6 +121,11 @@ public abstract class RegistryConverter implements Converter {
         return "The " + part() + " of a record of topic " + topic;
     }
 
+    /** An error that fails the task, whatever {@code errors.tolerance} says. */
+    protected static Error taskError(String message, Throwable cause) {
+        return new TaskError(message, cause);
+    }
+
     protected static Error registryError(String topic, SchemaRegistryException cause) {
         return new TaskError(
                 "The task stops at a record of topic " + topic

@@ -436,6 +436,56 @@ class AvroConverterTest {
     }
 
     @Test
+    void shouldFailTheTaskIfTheRegistryRefusesAChangedUnit() {
+        registry.reason = " a: the type is a decimal with the scale 4 (MEANING_CHANGED)";
+        registry.failures.add(409);
+
+        String message = assertThrows(Error.class, () -> converter().fromConnectData("t", Schema.INT32_SCHEMA, 1))
+                .getMessage();
+
+        assertTrue(message.contains("use.latest.version=true") && message.contains("the scale 4"), message);
+    }
+
+    @Test
+    void shouldWriteAndReadInTheUnitsOfTheLatestVersion() {
+        // Given
+        Schema schema = SchemaBuilder.struct()
+                .name("R")
+                .field("price", Decimal.schema(2))
+                .field("at", Timestamp.SCHEMA)
+                .build();
+        Struct value = new Struct(schema)
+                .put("price", new BigDecimal("12.50"))
+                .put("at", Timestamp.toLogical(Timestamp.SCHEMA, 1_767_225_600_000L));
+        byte[] old = converter().fromConnectData("t", schema, value);
+        addRecordSchema("{'name':'price','type':{'type':'bytes','logicalType':'decimal','precision':9,'scale':4}},"
+                + "{'name':'at','type':{'type':'long','logicalType':'timestamp-micros'}}");
+        AvroConverter latest = converter("auto.register.schemas", "false", "use.latest.version", "true");
+
+        // When
+        byte[] written = latest.fromConnectData("t", schema, value);
+
+        // Then
+        String expected = "Struct{price=12.5000,at=1767225600000000}";
+        assertEquals(expected, converter().toConnectData("t", written).value().toString());
+        assertEquals(expected, latest.toConnectData("t", old).value().toString());
+    }
+
+    @Test
+    void shouldFailTheTaskIfTheLatestVersionHasAnotherQuantity() {
+        addRecordSchema("{'name':'price','type':'string'}");
+        Schema schema = SchemaBuilder.struct()
+                .name("R")
+                .field("price", Decimal.schema(0))
+                .build();
+        AvroConverter latest = converter("auto.register.schemas", "false", "use.latest.version", "true");
+
+        assertThrows(
+                Error.class,
+                () -> latest.fromConnectData("t", schema, new Struct(schema).put("price", BigDecimal.ONE)));
+    }
+
+    @Test
     void shouldConvertValuesToTheLatestVersion() {
         addRecordSchema("{'name':'added','type':'int','default':3},{'name':'a','type':'long'}");
         Schema schema =

@@ -26,6 +26,8 @@ public final class MemoryRegistry implements AutoCloseable {
     final List<String> subjects = new CopyOnWriteArrayList<>();
     /** The statuses with which the next requests fail. */
     final Queue<Integer> failures = new ConcurrentLinkedQueue<>();
+    /** The end of the message of those failures. */
+    volatile String reason = "";
     /** The version of each schema in each subject. Null if the subjects do not exist. */
     public volatile Integer version;
 
@@ -48,7 +50,7 @@ public final class MemoryRegistry implements AutoCloseable {
             if (failure == null) {
                 handler.handle(exchange);
             } else {
-                respond(exchange, failure, Map.of("error_code", failure, "message", "Failure " + failure));
+                respond(exchange, failure, Map.of("error_code", failure, "message", "Failure " + failure + reason));
             }
         });
     }

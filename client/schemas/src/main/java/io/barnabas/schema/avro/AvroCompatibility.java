@@ -1,5 +1,6 @@
 package io.barnabas.schema.avro;
 
+import io.barnabas.schema.Unit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +13,8 @@ import org.apache.avro.SchemaCompatibility;
 
 /**
  * Applies Avro's rules for reading records with another schema. The result is that of {@link SchemaCompatibility}, which takes
- * minutes for some schemas of 50 KB. This class gives up in time, and its reasons name fields.
+ * minutes for some schemas of 50 KB. This class gives up in time, and its reasons name fields. It also compares
+ * {@linkplain AvroUnits units}, which Avro's library does not.
  */
 final class AvroCompatibility {
     /** The first reasons are enough to correct a schema. */
@@ -39,14 +41,21 @@ final class AvroCompatibility {
 
     private final Set<Pair> rejected = new HashSet<>();
     private final List<String> reasons = new ArrayList<>();
+    private final boolean convertsUnits;
     private int steps;
     private int depth;
 
-    private AvroCompatibility() {}
+    private AvroCompatibility(boolean convertsUnits) {
+        this.convertsUnits = convertsUnits;
+    }
 
-    /** Why records of the writer cannot be read; empty if they can. */
-    static List<String> reasons(Schema reader, Schema writer) {
-        AvroCompatibility comparison = new AvroCompatibility();
+    /**
+     * Why records of the writer cannot be read; empty if they can.
+     *
+     * @param convertsUnits whether the reader adjusts values to its scales and time units
+     */
+    static List<String> reasons(Schema reader, Schema writer, boolean convertsUnits) {
+        AvroCompatibility comparison = new AvroCompatibility(convertsUnits);
         comparison.isReadable(reader, writer, "", true);
         return comparison.steps > MAX_STEPS
                 ? List.of("the schemas are too complex to be compared")
@@ -89,6 +98,10 @@ final class AvroCompatibility {
     }
 
     private boolean hasBranchFor(Schema reader, Schema writer, String path, boolean explains) {
+        Schema chosen = branchOfUnnamed(reader, writer);
+        if (chosen != null) {
+            return isReadable(chosen, writer, path, explains);
+        }
         Schema sameName = null;
         for (Schema branch : reader.getTypes()) {
             if (isReadable(branch, writer, path, false)) {
@@ -106,10 +119,37 @@ final class AvroCompatibility {
                 path, () -> "the union " + name(reader) + " lacks a type of the records: " + name(writer), explains);
     }
 
+    /** The branch that Avro chooses for a type without a name, whatever its unit is. Null if there is none. */
+    private Schema branchOfUnnamed(Schema union, Schema writer) {
+        if (Set.of(Type.RECORD, Type.ENUM, Type.FIXED).contains(writer.getType())) {
+            return null;
+        }
+        steps += union.getTypes().size();
+        return union.getTypes().stream()
+                .filter(branch -> branch.getType() == writer.getType())
+                .findFirst()
+                .or(() -> union.getTypes().stream()
+                        .filter(branch -> isPromoted(writer.getType(), branch.getType()))
+                        .findFirst())
+                .orElse(null);
+    }
+
+    private boolean hasSameUnit(Schema reader, Schema writer, String path, boolean explains) {
+        AvroUnits units = AvroUnits.of(reader, writer);
+        return units.keepsMeaning()
+                || (convertsUnits && units.isConvertible())
+                || fail(
+                        path,
+                        () -> units.describe() + ". Keep the old type, and add a field with the new one ("
+                                + Unit.MEANING_CHANGED + ")",
+                        explains);
+    }
+
     private boolean isTypeReadable(Schema reader, Schema writer, String path, boolean explains) {
         if (reader.getType() != writer.getType()) {
             return isPromoted(writer.getType(), reader.getType())
-                    || fail(
+                    ? hasSameUnit(reader, writer, path, explains)
+                    : fail(
                             path,
                             () -> "the type is " + name(reader) + ", but the records have " + name(writer),
                             explains);
@@ -126,14 +166,15 @@ final class AvroCompatibility {
             case MAP -> isReadable(reader.getValueType(), writer.getValueType(), path + "{}", explains);
             case FIXED ->
                 reader.getFixedSize() == writer.getFixedSize()
-                        || fail(
+                        ? hasSameUnit(reader, writer, path, explains)
+                        : fail(
                                 path,
                                 () -> "the size is " + reader.getFixedSize() + ", but the records have "
                                         + writer.getFixedSize(),
                                 explains);
             case ENUM -> hasSymbols(reader, writer, path, explains);
             case RECORD -> hasFields(reader, writer, path, explains);
-            default -> true;
+            default -> hasSameUnit(reader, writer, path, explains);
         };
     }
 

@@ -106,6 +106,11 @@ public record AvroSchema(Schema schema, String canonicalText, List<String> forwa
 
     @Override
     public List<String> reasonsAgainstReading(ParsedSchema writer) {
-        return AvroCompatibility.reasons(schema, ((AvroSchema) writer).schema());
+        return AvroCompatibility.reasons(schema, ((AvroSchema) writer).schema(), false);
+    }
+
+    /** Like {@link #reasonsAgainstReading}, for a reader that adjusts values to its scales and time units. */
+    public List<String> reasonsAgainstConverting(Schema writer) {
+        return AvroCompatibility.reasons(schema, writer, true);
     }
 }

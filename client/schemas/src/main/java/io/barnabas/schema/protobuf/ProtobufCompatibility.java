@@ -1,11 +1,14 @@
 package io.barnabas.schema.protobuf;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
+import io.barnabas.schema.Unit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,11 +22,14 @@ import java.util.stream.Collectors;
 
 /**
  * Compares two Protobuf schemas by the rules of Confluent's registry: fields by number and encoding, messages by their name in
- * their package. Names of fields, constants of enums, reserved numbers, options and services may change.
+ * their package. Names of fields, constants of enums, reserved numbers, options and services may change. Beyond those
+ * rules, it refuses changes after which a reader would get another value without an error.
  */
 final class ProtobufCompatibility {
     /** Messages of one name in many packages can form many more pairs than there are messages. */
     private static final int MAX_FIELDS = 1_000_000;
+
+    private static final Set<String> DECIMALS = Set.of(".google.type.Decimal", ".confluent.type.Decimal");
 
     /** @param localName the name without the package */
     private record Message(String localName, DescriptorProto descriptor) {}
@@ -33,15 +39,21 @@ final class ProtobufCompatibility {
 
     private final Map<String, Message> readerMessages;
     private final Map<String, Message> writerMessages;
+    private final Map<String, EnumDescriptorProto> readerEnums;
+    private final Map<String, EnumDescriptorProto> writerEnums;
     private final List<String> reasons = new ArrayList<>();
     /** Messages can contain themselves, and chains of them can be longer than the stack. */
     private final Queue<Pair> toCompare = new ArrayDeque<>();
 
     private final Set<Pair> seen = new HashSet<>();
+    /** The number of fields and constants that have been compared. */
+    private long compared;
 
     private ProtobufCompatibility(List<FileDescriptorProto> reader, List<FileDescriptorProto> writer) {
         readerMessages = messages(reader);
         writerMessages = messages(writer);
+        readerEnums = enums(reader, readerMessages);
+        writerEnums = enums(writer, writerMessages);
     }
 
     /** Each list has the imports of a schema, and then the schema itself, all with full names. */
@@ -62,6 +74,18 @@ final class ProtobufCompatibility {
         return messages;
     }
 
+    private static Map<String, EnumDescriptorProto> enums(
+            List<FileDescriptorProto> files, Map<String, Message> messages) {
+        Map<String, EnumDescriptorProto> enums = new HashMap<>();
+        for (FileDescriptorProto file : files) {
+            String scope = file.getPackage().isEmpty() ? "." : "." + file.getPackage() + ".";
+            file.getEnumTypeList().forEach(type -> enums.put(scope + type.getName(), type));
+        }
+        messages.forEach((name, message) ->
+                message.descriptor().getEnumTypeList().forEach(type -> enums.put(name + "." + type.getName(), type)));
+        return enums;
+    }
+
     private static void collect(
             String inPackage, String scope, List<DescriptorProto> types, Map<String, Message> messages) {
         for (DescriptorProto type : types) {
@@ -80,13 +104,12 @@ final class ProtobufCompatibility {
                 reasons.add("the message " + name.substring(1) + " is missing");
             }
         });
-        int fields = 0;
         while (!toCompare.isEmpty()) {
             Pair pair = toCompare.remove();
             DescriptorProto readerMessage = readerMessages.get(pair.reader()).descriptor();
             DescriptorProto writerMessage = writerMessages.get(pair.writer()).descriptor();
-            fields += readerMessage.getFieldCount() + writerMessage.getFieldCount();
-            if (fields > MAX_FIELDS) {
+            compared += readerMessage.getFieldCount() + writerMessage.getFieldCount();
+            if (compared > MAX_FIELDS) {
                 return List.of("the schemas are too complex to be compared");
             }
             compareMessages(pair.reader().substring(1), readerMessage, writerMessage);
@@ -104,12 +127,16 @@ final class ProtobufCompatibility {
         }
     }
 
-    /** An imported message may move to another package: records contain no names. */
+    /** An imported message may move to another package: records contain no names. But the decimals of Google and
+     * Confluent have different encodings under one name. */
     private boolean hasSameName(Pair pair) {
         Message reader = readerMessages.get(pair.reader());
         Message writer = writerMessages.get(pair.writer());
         return pair.reader().equals(pair.writer())
-                || reader != null && writer != null && reader.localName().equals(writer.localName());
+                || (reader != null
+                        && writer != null
+                        && reader.localName().equals(writer.localName())
+                        && !(DECIMALS.contains(pair.reader()) && DECIMALS.contains(pair.writer())));
     }
 
     private void compareMessages(String message, DescriptorProto reader, DescriptorProto writer) {
@@ -136,6 +163,52 @@ final class ProtobufCompatibility {
             }
         }
         checkMovesIntoOneOfs(message, reader, writer, writerFields);
+        Set<String> writerNames = writerFields.values().stream()
+                .map(FieldDescriptorProto::getName)
+                .collect(Collectors.toSet());
+        for (FieldDescriptorProto field : readerFields.values()) {
+            FieldDescriptorProto written = writerFields.get(field.getNumber());
+            if (written != null
+                    && !written.getName().equals(field.getName())
+                    && writerNames.contains(field.getName())) {
+                refuseMeaning(name(message, field) + " would get the values of '" + written.getName() + "'");
+            }
+        }
+    }
+
+    private void refuseMeaning(String reason) {
+        reasons.add(reason + " (" + Unit.MEANING_CHANGED + ")");
+    }
+
+    /** Constants may be renamed, added and removed, but a name that stays must keep its number. */
+    private void compareEnums(String name, Pair types) {
+        EnumDescriptorProto reader = readerEnums.get(types.reader());
+        EnumDescriptorProto writer = writerEnums.get(types.writer());
+        if (reader == null || writer == null || compared > MAX_FIELDS || !seen.add(types)) {
+            return;
+        }
+        compared += reader.getValueCount() + writer.getValueCount();
+        Map<String, Integer> numbers = new HashMap<>();
+        writer.getValueList().forEach(constant -> numbers.put(constant.getName(), constant.getNumber()));
+        for (EnumValueDescriptorProto constant : reader.getValueList()) {
+            int written = numbers.getOrDefault(constant.getName(), constant.getNumber());
+            if (written != constant.getNumber()) {
+                refuseMeaning("the constant " + constant.getName() + " of " + name + " has the number "
+                        + constant.getNumber() + ", but the records have " + written);
+            }
+        }
+    }
+
+    /** Whether the reader's type has all values of another type with the same encoding. Protobuf would truncate the others. */
+    private static boolean holds(Type reader, Type writer) {
+        return reader == writer
+                || switch (writer) {
+                    case TYPE_INT32, TYPE_ENUM ->
+                        Set.of(Type.TYPE_INT32, Type.TYPE_ENUM, Type.TYPE_INT64).contains(reader);
+                    case TYPE_UINT32 -> reader == Type.TYPE_UINT64 || reader == Type.TYPE_INT64;
+                    case TYPE_BOOL, TYPE_SINT32, TYPE_STRING, TYPE_BYTES -> true;
+                    default -> false;
+                };
     }
 
     /** Records may have several of the fields that a oneof combines. A reader would lose all but one. */
@@ -179,6 +252,9 @@ final class ProtobufCompatibility {
                     && readerField.getLabel() != writerField.getLabel()) {
                 reasons.add(name + " is " + ProtoParser.keyword(readerField.getLabel())
                         + ", unlike in the records. Only strings, bytes and messages allow this");
+            } else if (writerField.getLabel() == Label.LABEL_REPEATED
+                    && readerField.getLabel() != Label.LABEL_REPEATED) {
+                refuseMeaning(name + " has one value, but the records have a list");
             }
         }
     }
@@ -191,10 +267,15 @@ final class ProtobufCompatibility {
                     + ProtoPrinter.type(writerField));
         } else if (isMessage) {
             compareLater(types);
+        } else if (!holds(readerField.getType(), writerField.getType())) {
+            refuseMeaning(name + " has the type " + ProtoPrinter.type(readerField) + ", which cannot hold each "
+                    + ProtoPrinter.type(writerField) + " of the records");
+        } else {
+            compareEnums(name, types);
         }
     }
 
-    /** One type for all that have the same encoding. Values that do not fit are truncated, as Protobuf's documentation describes. */
+    /** One type for all that have the same encoding. */
     private static Type encoding(FieldDescriptorProto field) {
         return switch (field.getType()) {
             case TYPE_INT32, TYPE_UINT32, TYPE_UINT64, TYPE_BOOL, TYPE_ENUM -> Type.TYPE_INT64;

@@ -8,21 +8,14 @@ import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryClient;
 import io.barnabas.schema.client.SchemaRegistryClient.RegisteredSchema;
 import io.barnabas.schema.client.SchemaRegistryException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
-import org.apache.avro.generic.GenericData;
-import org.apache.avro.generic.GenericDatumReader;
-import org.apache.avro.generic.GenericDatumWriter;
-import org.apache.avro.io.DatumReader;
-import org.apache.avro.io.DatumWriter;
-import org.apache.avro.io.DecoderFactory;
-import org.apache.avro.io.EncoderFactory;
 
 /**
  * Chooses the version of a subject with which Avro keys or values are written, and where records name it. The settings are those
@@ -34,6 +27,7 @@ public final class AvroSubjects {
     private static final String IN_HEADER = ID_SERIALIZERS + "HeaderSchemaIdSerializer";
 
     private final SchemaRegistryClient registry;
+    private final Consumer<String> notices;
     private final boolean registers;
     /** Negative if none is configured. */
     private final int fixedId;
@@ -58,10 +52,13 @@ public final class AvroSubjects {
      * @param settings the first of these that is set chooses the version: {@code auto.register.schemas} (true by default), {@code
      *     use.schema.id}, {@code use.latest.with.metadata}, {@code use.latest.version}. Also {@code id.compatibility.strict},
      *     {@code latest.compatibility.strict}, and {@code key.} or {@code value.schema.id.serializer}
+     * @param notices gets a line for the user when a conversion first loses a field or a symbol
      * @throws IllegalArgumentException if a setting is wrong
      */
-    public AvroSubjects(SchemaRegistryClient registry, Map<String, ?> settings, boolean isKey) {
+    public AvroSubjects(
+            SchemaRegistryClient registry, Map<String, ?> settings, boolean isKey, Consumer<String> notices) {
         this.registry = registry;
+        this.notices = notices;
         // The console producer also has the shorter name.
         registers = isTrue(settings, "auto.register.schemas", isTrue(settings, "auto.register", true));
         fixedId = fixedId(text(settings, "use.schema.id", "-1"));
@@ -126,12 +123,11 @@ public final class AvroSubjects {
         if (registers || (fixedId < 0 && !usesLatest)) {
             return target(subject, registers ? registry.register(subject, text) : registry.find(subject, text), schema);
         }
-        AvroSchema own = new AvroSchema(schema, text.text(), List.of());
         if (fixedId >= 0) {
-            return converting(subject, own, fixedId, registry.byIdToWrite(SchemaId.of(fixedId), subject));
+            return converting(subject, schema, fixedId, registry.byIdToWrite(SchemaId.of(fixedId), subject));
         }
         RegisteredSchema latest = metadata.isEmpty() ? registry.latest(subject) : registry.latest(subject, metadata);
-        return converting(subject, own, latest.id(), latest.schema());
+        return converting(subject, schema, latest.id(), latest.schema());
     }
 
     /** The target for values that have exactly the schema with this id. */
@@ -151,26 +147,28 @@ public final class AvroSubjects {
         };
     }
 
-    private Target converting(String subject, AvroSchema from, int id, SchemaText chosen) {
-        AvroSchema to = parse(subject, chosen);
-        List<String> reasons = to.reasonsAgainstReading(from);
+    private Target converting(String subject, Schema from, int id, SchemaText version) {
+        AvroSchema to = parse(subject, version);
+        List<String> reasons = to.reasonsAgainstConverting(from);
         if (isStrict && !reasons.isEmpty()) {
             throw unusable(subject, String.join("; ", reasons), null);
         }
         Target target = target(subject, id, to.schema());
-        // The fast reader loads classes that a schema names.
-        GenericData model = new GenericData().setFastReaderEnabled(false);
-        DatumReader<Object> reader = new GenericDatumReader<>(from.schema(), to.schema(), model);
-        DatumWriter<Object> writer = new GenericDatumWriter<>(to.schema(), model);
+        AvroConversion conversion;
+        try {
+            conversion =
+                    new AvroConversion(from, to.schema(), loss -> notices.accept(chosen(subject) + " " + loss + "."));
+        } catch (AvroRuntimeException e) {
+            throw unusable(subject, e.getMessage(), e);
+        }
         return (encoded, headers) -> {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            byte[] converted;
             try {
-                Object value = reader.read(null, DecoderFactory.get().binaryDecoder(encoded, null));
-                writer.write(value, EncoderFactory.get().directBinaryEncoder(bytes, null));
-            } catch (IOException | AvroRuntimeException e) {
+                converted = conversion.convert(encoded);
+            } catch (IOException | AvroRuntimeException | RecordFormatException e) {
                 throw unusable(subject, e.getMessage(), e);
             }
-            return target.wrap(bytes.toByteArray(), headers);
+            return target.wrap(converted, headers);
         };
     }
 
@@ -186,7 +184,10 @@ public final class AvroSubjects {
     }
 
     private RecordFormatException unusable(String subject, String reason, Exception cause) {
-        String chosen = fixedId < 0 ? "The latest version of" : "The schema " + fixedId + " for";
-        return new RecordFormatException(chosen + " subject " + subject + " cannot be used: " + reason, cause);
+        return new RecordFormatException(chosen(subject) + " cannot be used: " + reason, cause);
+    }
+
+    private String chosen(String subject) {
+        return (fixedId < 0 ? "The latest version of" : "The schema " + fixedId + " for") + " subject " + subject;
     }
 }

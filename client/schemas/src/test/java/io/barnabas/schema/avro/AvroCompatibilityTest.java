@@ -100,7 +100,7 @@ class AvroCompatibilityTest {
                 if (expected == null) {
                     continue;
                 }
-                List<String> reasons = AvroCompatibility.reasons(reader, writer);
+                List<String> reasons = AvroCompatibility.reasons(reader, writer, false);
                 assertEquals(expected, reasons.isEmpty(), () -> reader + " reads " + writer + " " + reasons);
                 compatible += expected ? 1 : 0;
                 incompatible += expected ? 0 : 1;
@@ -117,7 +117,7 @@ class AvroCompatibilityTest {
                 .collect(Collectors.joining(","));
         String schema = "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"u\",\"type\":[" + types + "]}]}";
 
-        List<String> reasons = AvroCompatibility.reasons(parse(schema), parse(schema.replace("X", "Y")));
+        List<String> reasons = AvroCompatibility.reasons(parse(schema), parse(schema.replace("X", "Y")), false);
 
         assertTrue(!reasons.isEmpty());
     }

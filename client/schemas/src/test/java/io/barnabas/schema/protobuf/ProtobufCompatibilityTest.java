@@ -33,9 +33,8 @@ class ProtobufCompatibilityTest {
                 "int32 a = 1;               | int32 a = 1; string b = 2;",
                 "reserved 2; int32 a = 1;   | int32 a = 1; string b = 2;",
                 "int64 a = 1;               | uint32 a = 1;",
-                "bool a = 1;                | int32 a = 1;",
+                "int32 a = 1;               | bool a = 1;",
                 "sint64 a = 1;              | sint32 a = 1;",
-                "fixed32 a = 1;             | sfixed32 a = 1;",
                 "bytes a = 1;               | string a = 1;",
                 "E a = 1; enum E { X = 0; } | int32 a = 1;",
                 "E a = 1; enum E { X = 0; } | E a = 1; enum E { X = 0; Y = 1; }",
@@ -47,7 +46,7 @@ class ProtobufCompatibilityTest {
                 "package n; message M { .n.M m = 1; } | package n; message M { M m = 1; }",
                 "optional string a = 1;     | required string a = 1;",
                 "repeated int32 a = 1;      | int32 a = 1;",
-                "int32 a = 1;               | repeated int32 a = 1;",
+                "E a = 1; enum E { X = 0; Z = 1; } | E a = 1; enum E { X = 0; Y = 1; }",
                 "int32 b = 2;               | reserved 1 to 3; int32 c = 4;",
                 "int32 k = 1;               | int32 k = 1; oneof x { int32 a = 2; int32 b = 3; }",
                 "oneof y { int32 a = 1; int32 b = 2; } | oneof x { int32 a = 1; int32 b = 2; }",
@@ -87,6 +86,39 @@ class ProtobufCompatibilityTest {
         List<String> reasons = reasons(reader, writer);
 
         assertTrue(reasons.size() > 0 && reasons.get(0).contains(reason), reasons.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "int32 a = 1;   | int64 a = 1;    | int32, which cannot hold each int64",
+                "uint64 a = 1;  | int32 a = 1;    | uint64, which cannot hold each int32",
+                "int64 a = 1;   | uint64 a = 1;   | cannot hold each uint64",
+                "sint32 a = 1;  | sint64 a = 1;   | cannot hold each sint64",
+                "bool a = 1;    | int32 a = 1;    | bool, which cannot hold",
+                "fixed32 a = 1; | sfixed32 a = 1; | cannot hold each sfixed32",
+                "map<string, int32> a = 1; | map<string, int64> a = 1; | the value of field 1",
+                "int32 a = 1;   | repeated int32 a = 1;  | the records have a list",
+                "string a = 1;  | repeated string a = 1; | the records have a list",
+                "string payee = 1; string payer = 2; | string payer = 1; string payee = 2; | would get the values of 'payer'",
+                "E a = 1; enum E { NEW = 0; OPEN = 1; PAID = 2; } | E a = 1; enum E { NEW = 0; PAID = 1; } | PAID of field 1"
+            })
+    void shouldRefuseChangesThatGiveOtherValuesWithoutAnError(String reader, String writer, String reason)
+            throws InvalidSchemaException {
+        String reasons = reasons(reader, writer).toString();
+
+        assertTrue(reasons.contains(reason) && reasons.contains("(MEANING_CHANGED)"), reasons);
+    }
+
+    @Test
+    void shouldTellTheDecimalsOfGoogleAndConfluentApart() throws InvalidSchemaException {
+        String text = "package p; import 'X/type/decimal.proto'; message M { X.type.Decimal d = 1; }";
+
+        assertEquals(
+                List.of(
+                        "field 1 'd' of p.M has the type .confluent.type.Decimal, but the records have .google.type.Decimal"),
+                reasons(text.replace("X", "confluent"), text.replace("X", "google")));
     }
 
     @Test

@@ -50,7 +50,7 @@ class AvroSubjectsTest {
         for (String pair : pairs) {
             settings.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
         }
-        byte[] data = new AvroSubjects(new SchemaRegistryClient(settings), settings, isKey)
+        byte[] data = new AvroSubjects(new SchemaRegistryClient(settings), settings, isKey, notice -> {})
                 .target("s", SchemaText.of(SchemaType.AVRO, "\"int\""), Schema.create(Schema.Type.INT))
                 .wrap(
                         new byte[] {6},

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.schema.avro.AvroUnits;
 import io.barnabas.schema.serde.AvroLogicalType;
 import io.barnabas.schema.serde.BinaryInput;
 import io.barnabas.schema.serde.RecordFormatException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.List;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.LogicalType;
@@ -57,6 +59,15 @@ final class AvroDecoder {
     private JsonNode read(Schema writer, Schema tableOrUnion) {
         input.countValue();
         Schema table = AvroTypes.withoutNull(tableOrUnion);
+        // If both types have a logical type of Avro, the value passes through a text that states its meaning.
+        if (writer != table
+                && !table.isUnion()
+                && (AvroLogicalType.of(writer) == null || AvroLogicalType.of(table) == null)) {
+            AvroUnits units = AvroUnits.of(table, writer);
+            if (units.written() != null && !units.keepsMeaning()) {
+                return logical(table, table, rescaled(units));
+            }
+        }
         return switch (writer.getType()) {
             case NULL -> JSON.nullNode();
             case BOOLEAN -> JSON.booleanNode(input.readByte() != 0);
@@ -69,6 +80,21 @@ final class AvroDecoder {
             case UNION -> read(choose(writer.getTypes()), table);
             case RECORD, ARRAY, MAP -> container(writer, table.getType() == writer.getType() ? table : writer);
         };
+    }
+
+    /** Reads a time that only Connect or Debezium know as one, in the unit of the table. */
+    private JsonNode rescaled(AvroUnits units) {
+        String problem = "The record was written with " + units.written() + ", which its column cannot hold";
+        if (!units.isConvertible() || units.written().isDecimal()) {
+            throw new UnfitValueException(problem);
+        }
+        try {
+            return JSON.numberNode(BigDecimal.valueOf(input.readZigZag())
+                    .scaleByPowerOfTen(units.read().digits() - units.written().digits())
+                    .longValueExact());
+        } catch (ArithmeticException e) {
+            throw new UnfitValueException(problem);
+        }
     }
 
     /** Reads a string or bytes. Avro's schema resolution promotes each of these types to the other. */

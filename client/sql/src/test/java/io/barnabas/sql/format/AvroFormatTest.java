@@ -123,6 +123,27 @@ class AvroFormatTest {
     }
 
     @Test
+    void shouldReadAnOlderUnitOfDebeziumInTheUnitOfTheColumn() throws Exception {
+        SampleTopic topic = new SampleTopic();
+        String field = "{'name':'at','type':{'type':'long','connect.name':'io.debezium.time.%s'}}";
+        int millis = topic.registerRecord(field.formatted("Timestamp"));
+        int nanos = topic.registerRecord(field.formatted("NanoTimestamp"));
+        topic.addAvro(topic.registerRecord(field.formatted("MicroTimestamp")), "{'at':0}");
+
+        assertEquals("{'at':5000}", topic.json(topic.addAvro(millis, "{'at':5}")));
+        assertThrows(UnfitValueException.class, () -> topic.read(topic.addAvro(nanos, "{'at':5}")));
+    }
+
+    @Test
+    void shouldNotReadTheBytesOfADecimalAsText() throws Exception {
+        SampleTopic topic = new SampleTopic();
+        int old = topic.registerRecord("{'name':'a','type':{'type':'bytes','logicalType':'decimal','precision':4}}");
+        topic.addAvro(topic.registerRecord("{'name':'a','type':'string'}"), "{'a':'65'}");
+
+        assertThrows(UnfitValueException.class, () -> topic.read(topic.addAvro(old, "{'a':'A'}")));
+    }
+
+    @Test
     void shouldPreferTheNameOfAFieldToItsAlias() throws Exception {
         // Given
         int old = topic.registerRecord("{'name':'total','type':'int'},{'name':'net','type':'int'}");
