@@ -52,14 +52,23 @@ final class CombinationRules {
             refuse(
                     areBothCombined ? "COMBINED_TYPE_SUBSCHEMAS_CHANGED" : "TYPE_CHANGED",
                     "one of the combined schemas has no compatible counterpart");
+        }
+    }
+
+    private void refuse(String errorType, String explanation) {
+        if (!hasMemberForWholeWriter()) {
+            comparison.refuse(location, errorType, explanation);
             if (detail != null) {
                 comparison.refuse(detail);
             }
         }
     }
 
-    private void refuse(String errorType, String explanation) {
-        comparison.refuse(location, errorType, explanation);
+    /** Whether the writer has become one of several alternatives, as when a type with an {@code enum} is made nullable. */
+    private boolean hasMemberForWholeWriter() {
+        return writer.combination() != null
+                && (reader.combination() == Kind.ANY_OF || reader.combination() == Kind.ONE_OF)
+                && readers.stream().anyMatch(member -> comparison.attempt(member, writer, location) == null);
     }
 
     /** With only one member, all combinations mean the same. */

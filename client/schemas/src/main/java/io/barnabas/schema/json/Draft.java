@@ -23,6 +23,8 @@ enum Draft {
             Map.entry("writeOnly", DRAFT_7),
             Map.entry("dependentRequired", DRAFT_2019_09),
             Map.entry("dependentSchemas", DRAFT_2019_09),
+            Map.entry("minContains", DRAFT_2019_09),
+            Map.entry("maxContains", DRAFT_2019_09),
             Map.entry("unevaluatedItems", DRAFT_2019_09),
             Map.entry("unevaluatedProperties", DRAFT_2019_09),
             Map.entry("prefixItems", DRAFT_2020_12));

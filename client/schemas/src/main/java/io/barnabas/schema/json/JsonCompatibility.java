@@ -1,6 +1,9 @@
 package io.barnabas.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.barnabas.schema.Unit;
 import io.barnabas.schema.json.Part.Kind;
 import java.math.BigDecimal;
 import java.util.HashSet;
@@ -75,6 +78,7 @@ final class JsonCompatibility {
     }
 
     private void checkKeywords(Part reader, Part writer, Location location) {
+        checkUnits(unit(reader), unit(writer), location);
         switch (reader.kind()) {
             case STRING -> {
                 checkLimits(reader, writer, location, "maxLength", "minLength");
@@ -91,6 +95,7 @@ final class JsonCompatibility {
             }
             case ARRAY -> {
                 checkLimits(reader, writer, location, "maxItems", "minItems");
+                checkContains(reader, writer, location);
                 content.checkArray(reader, writer, location);
             }
             case ENUM -> checkValues(values(reader), values(writer), location.child("enum"));
@@ -104,6 +109,49 @@ final class JsonCompatibility {
             }
             default -> {}
         }
+    }
+
+    /** Converters of Connect name a logical type in the title. They write decimals as bytes in Base64, and times as numbers. */
+    private static Unit unit(Part part) {
+        return Unit.of(
+                part.get("title").textValue(),
+                part.get("connect.parameters").path("scale").asText());
+    }
+
+    private void checkUnits(Unit read, Unit written, Location location) {
+        if (read != null && written != null && !read.meansSameAs(written)) {
+            comparison.refuse(location, Unit.MEANING_CHANGED, "is " + read + ", but records have " + written);
+        }
+    }
+
+    private void checkContains(Part reader, Part writer, Location location) {
+        if (reader.get("contains").isMissingNode()) {
+            return;
+        }
+        JsonNode least = minContains(reader);
+        JsonNode most = reader.get("maxContains");
+        checkLimit(least, minContains(writer), location.child("minContains"), false);
+        if (writer.get("contains").isMissingNode()) {
+            checkLimit(most, MissingNode.getInstance(), location.child("maxContains"), true);
+            return;
+        }
+        checkLimit(most, writer.get("maxContains"), location.child("maxContains"), true);
+        Part read = reader.child(reader.get("contains"));
+        Part written = writer.child(writer.get("contains"));
+        if (number(least).signum() > 0) {
+            comparison.require(read, written, location.child("contains"));
+        }
+        if (most.isNumber()) {
+            // A wider schema matches more items, which can exceed the limit.
+            comparison.require(written, read, location.child("contains"));
+        }
+    }
+
+    private static JsonNode minContains(Part array) {
+        if (array.get("contains").isMissingNode()) {
+            return IntNode.valueOf(0);
+        }
+        return array.get("minContains").isNumber() ? array.get("minContains") : IntNode.valueOf(1);
     }
 
     private void checkLimits(Part reader, Part writer, Location location, String upper, String lower) {
