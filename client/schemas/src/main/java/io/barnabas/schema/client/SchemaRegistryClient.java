@@ -169,7 +169,10 @@ public final class SchemaRegistryClient {
         return subjects.isEmpty() ? "" : context(subjects.get(0));
     }
 
-    /** One field of each place where a schema is registered. Empty if there is none, or if the registry is too old to say. */
+    /**
+     * One field of each place where a schema is registered. Empty if there is none, or if the registry is too old to
+     * say.
+     */
     private List<String> places(String path, String field) {
         try {
             return connection.request(path, null).findValuesAsText(field);

@@ -64,7 +64,9 @@ final class CombinationRules {
         }
     }
 
-    /** Whether the writer has become one of several alternatives, as when a type with an {@code enum} is made nullable. */
+    /**
+     * Whether the writer has become one of several alternatives, as when a type with an {@code enum} is made nullable.
+     */
     private boolean hasMemberForWholeWriter() {
         return writer.combination() != null
                 && (reader.combination() == Kind.ANY_OF || reader.combination() == Kind.ONE_OF)

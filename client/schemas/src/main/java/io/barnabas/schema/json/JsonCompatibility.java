@@ -111,7 +111,10 @@ final class JsonCompatibility {
         }
     }
 
-    /** Converters of Connect name a logical type in the title. They write decimals as bytes in Base64, and times as numbers. */
+    /**
+     * Converters of Connect name a logical type in the title. They write decimals as bytes in Base64, and times as
+     * numbers.
+     */
     private static Unit unit(Part part) {
         return Unit.of(
                 part.get("title").textValue(),

@@ -127,8 +127,10 @@ final class ProtobufCompatibility {
         }
     }
 
-    /** An imported message may move to another package: records contain no names. But the decimals of Google and
-     * Confluent have different encodings under one name. */
+    /**
+     * An imported message may move to another package: records contain no names. But the decimals of Google and
+     * Confluent have different encodings under one name.
+     */
     private boolean hasSameName(Pair pair) {
         Message reader = readerMessages.get(pair.reader());
         Message writer = writerMessages.get(pair.writer());
@@ -199,7 +201,10 @@ final class ProtobufCompatibility {
         }
     }
 
-    /** Whether the reader's type has all values of another type with the same encoding. Protobuf would truncate the others. */
+    /**
+     * Whether the reader's type has all values of another type with the same encoding. Protobuf would truncate the
+     * others.
+     */
     private static boolean holds(Type reader, Type writer) {
         return reader == writer
                 || switch (writer) {

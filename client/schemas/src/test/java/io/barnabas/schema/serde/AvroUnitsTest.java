@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The check and the conversion of changed units. LONG(x) and INT(x) have a logical type, and DEC(n) and FIX(n) a scale. */
+/**
+ * The check and the conversion of changed units. LONG(x) and INT(x) have a logical type, and DEC(n) and FIX(n) a scale.
+ */
 class AvroUnitsTest {
     private final List<String> notices = new ArrayList<>();
 

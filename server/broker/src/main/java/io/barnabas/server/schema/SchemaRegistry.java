@@ -138,7 +138,9 @@ public final class SchemaRegistry implements SchemaIds {
         }
     }
 
-    /** Asks without the subject first, so that one answer serves all topics whose schemas are in the default context. */
+    /**
+     * Asks without the subject first, so that one answer serves all topics whose schemas are in the default context.
+     */
     private boolean exists(SchemaId id) throws IOException {
         for (SchemaId question : new LinkedHashSet<>(List.of(id.in(null), id))) {
             if (servers.exists(question)) {

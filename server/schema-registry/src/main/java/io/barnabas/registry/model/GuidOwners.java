@@ -28,7 +28,9 @@ public record GuidOwners(RegistryState state) {
         }
     }
 
-    /** The versions that a GUID names. Empty if there are none, or if it is unknown which of several schemas is meant. */
+    /**
+     * The versions that a GUID names. Empty if there are none, or if it is unknown which of several schemas is meant.
+     */
     public List<SchemaVersion> ownersOf(UUID guid) {
         List<SchemaVersion> all = state.byGuid(guid);
         if (all.stream().map(Id::of).distinct().count() <= 1) {

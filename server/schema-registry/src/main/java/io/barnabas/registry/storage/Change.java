@@ -49,14 +49,18 @@ public record Change(byte[] key, byte[] value) {
         return new Change(schemaKey(version.subject(), version.version()), bytes(value));
     }
 
-    /** Adds the GUIDs unless both are the derived ones. Confluent's registry reads only {@code md5}, and format version 1 only {@code guid}. */
+    /**
+     * Adds the GUIDs unless both are the derived ones. Confluent's registry reads only {@code md5}, and format version
+     * 1 only {@code guid}.
+     */
     private static void putGuids(ObjectNode value, SchemaVersion version) {
         Guids guids = version.guids();
         if (!guids.equals(Guids.derive(version.subject(), version.content()))) {
-            ByteBuffer md5 = ByteBuffer.allocate(2 * Long.BYTES)
+            byte[] md5 = new byte[2 * Long.BYTES];
+            ByteBuffer.wrap(md5)
                     .putLong(guids.current().getMostSignificantBits())
                     .putLong(guids.current().getLeastSignificantBits());
-            value.put("guid", guids.former().toString()).put("md5", md5.array());
+            value.put("guid", guids.former().toString()).put("md5", md5);
         }
     }
 

@@ -50,7 +50,9 @@ public final class MemoryTopic implements Topic {
         listener.onEnd();
     }
 
-    /** Appends a record as another registry would. A backtick is a quote inside a schema, and an apostrophe any other. */
+    /**
+     * Appends a record as another registry would. A backtick is a quote inside a schema, and an apostrophe any other.
+     */
     public void writeSchema(String subject, int id, String fields) {
         String value = "{'id':" + id + "," + fields + "}";
         write(List.of(new Change(
