@@ -9,8 +9,8 @@ import io.barnabas.schema.serde.SchemaPrefix;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
@@ -19,11 +19,11 @@ final class KeyText {
     private static final String BINARY = "base64:";
 
     private final RecordText decoder;
-    private final Predicate<String> isSubject;
+    private final BiPredicate<String, SchemaId> isSubject;
     /** Null until a key looks as if it had a schema. Binary numbers look the same, so the subject decides. */
     private Boolean hasSubject;
 
-    KeyText(Function<SchemaId, SchemaText> schemas, Predicate<String> isSubject) {
+    KeyText(Function<SchemaId, SchemaText> schemas, BiPredicate<String, SchemaId> isSubject) {
         this.decoder = new RecordText((id, subject) -> schemas.apply(id));
         this.isSubject = isSubject;
     }
@@ -32,7 +32,7 @@ final class KeyText {
     String of(ConsumerRecord<byte[], byte[]> record) {
         Header header = record.headers().lastHeader(SchemaPrefix.KEY_HEADER);
         byte[] key = SchemaPrefix.join(header == null ? null : header.value(), record.key());
-        if (SchemaPrefix.isPresent(key) && (header != null || hasSubject(record.topic()))) {
+        if (SchemaPrefix.isPresent(key) && (header != null || hasSubject(record.topic(), key))) {
             try {
                 return decoder.decode(null, key).json();
             } catch (RecordFormatException e) {
@@ -46,9 +46,9 @@ final class KeyText {
         return ofBytes(record.key());
     }
 
-    private boolean hasSubject(String topic) {
+    private boolean hasSubject(String topic, byte[] key) {
         if (hasSubject == null) {
-            hasSubject = isSubject.test(topic + "-key");
+            hasSubject = isSubject.test(topic + "-key", SchemaPrefix.schemaId(key));
         }
         return hasSubject;
     }

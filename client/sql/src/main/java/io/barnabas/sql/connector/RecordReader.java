@@ -64,7 +64,7 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
 
     void open(MetricGroup metrics) {
         values = format.newReader(registry.toRead(topic + "-value"));
-        keys = new KeyText(registry.toRead(topic + "-key"), subject -> registry.latest(subject) != null);
+        keys = new KeyText(registry.toRead(topic + "-key"), registry::hasSubject);
         RowType row = format.row();
         fields = new RowData.FieldGetter[row.getFieldCount()];
         for (int i = 0; i < fields.length; i++) {

@@ -54,10 +54,21 @@ public final class Registry implements Serializable {
 
     /** The latest version of a subject, or null if it has none. Only a configured registry is retried, and has to answer. */
     public SchemaId latest(String subject) {
+        return ifPresent(registry -> SchemaId.of(registry.latest(subject).id()));
+    }
+
+    /** Whether a subject exists in the default context, or has this schema in another one. */
+    public boolean hasSubject(String subject, SchemaId id) {
+        if (latest(subject) != null) {
+            return true;
+        }
+        String context = ifPresent(registry -> registry.contextOf(id, subject));
+        return context != null && !context.isEmpty();
+    }
+
+    private <T> T ifPresent(Function<SchemaRegistryClient, T> request) {
         try {
-            return SchemaId.of(
-                    sendRequest(() -> (isConfigured ? client() : new SchemaRegistryClient(settings)).latest(subject))
-                            .id());
+            return sendRequest(() -> request.apply(isConfigured ? client() : new SchemaRegistryClient(settings)));
         } catch (SchemaRegistryException e) {
             if (e.errorCode() == UNUSABLE_SCHEMA || (isConfigured && !NO_SUBJECT_OR_VERSION.contains(e.errorCode()))) {
                 throw e;

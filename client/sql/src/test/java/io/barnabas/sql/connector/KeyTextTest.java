@@ -24,13 +24,14 @@ class KeyTextTest {
         ConsumerRecord<byte[], byte[]> withHeader = record("d804");
         withHeader.headers().add(SchemaPrefix.KEY_HEADER, SchemaPrefix.of(SchemaId.of(1)));
 
-        assertEquals("300", new KeyText(id -> INT, "t-key"::equals).of(record("0000000001d804")));
-        assertEquals("300", new KeyText(id -> INT, subject -> false).of(withHeader));
+        assertEquals(
+                "300", new KeyText(id -> INT, (subject, id) -> subject.equals("t-key")).of(record("0000000001d804")));
+        assertEquals("300", new KeyText(id -> INT, (subject, id) -> false).of(withHeader));
     }
 
     @Test
     void shouldKeepAllBytesOfOtherKeys() {
-        KeyText keys = new KeyText(id -> fail("The topic has no subject for keys"), subject -> false);
+        KeyText keys = new KeyText(id -> fail("The topic has no subject for keys"), (subject, id) -> false);
 
         assertEquals("ab", keys.of(record("6162")));
         assertEquals("base64:AAAAAAHYBA==", keys.of(record("0000000001d804")));

@@ -1,8 +1,10 @@
 package io.barnabas.sql.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.barnabas.schema.SchemaId;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Tag("slow")
 class RegistryTest {
+    private static final String UNKNOWN = "{'error_code':40401}";
+
     private static final Map<String, String> NOBODY = Map.of("schema.registry.url", "http://127.0.0.1:1");
 
     @Test
@@ -61,8 +65,8 @@ class RegistryTest {
                 "/subjects/%3A.eu%3At-value?deleted=true", "{'version':1}");
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/", exchange -> {
-            String answer = answers.getOrDefault(exchange.getRequestURI().toString(), "{'schema':'other'}");
-            exchange.sendResponseHeaders(200, 0);
+            String answer = answers.getOrDefault(exchange.getRequestURI().toString(), UNKNOWN);
+            exchange.sendResponseHeaders(answer.equals(UNKNOWN) ? 404 : 200, 0);
             exchange.getResponseBody().write(answer.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
             exchange.close();
         });
@@ -75,6 +79,8 @@ class RegistryTest {
             assertEquals(
                     "old", registry.toWrite("t-value").apply(SchemaId.of(1)).text());
             assertEquals(SchemaId.of(2), registry.newer("t-value", SchemaId.of(1)));
+            assertTrue(registry.hasSubject("t-value", SchemaId.of(1)));
+            assertFalse(registry.hasSubject("t-key", SchemaId.of(1)));
         } finally {
             server.stop(0);
         }
