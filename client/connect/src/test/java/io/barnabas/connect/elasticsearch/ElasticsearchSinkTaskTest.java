@@ -122,7 +122,7 @@ class ElasticsearchSinkTaskTest {
         assertEquals(2, context.deadLetters.size(), context.deadLetters.toString());
         assertTrue(context.deadLetters.get(0).contains("no key"));
         assertTrue(context.deadLetters.get(1).contains("Record 0 of partition orders-3"));
-        assertTrue(context.deadLetters.get(1).contains("mapper_parsing_exception: reason"));
+        assertTrue(context.deadLetters.get(1).contains("mapper_parsing_exception: failed to parse field"));
     }
 
     @Test

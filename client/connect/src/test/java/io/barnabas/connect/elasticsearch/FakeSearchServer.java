@@ -44,9 +44,11 @@ final class FakeSearchServer implements AutoCloseable {
 
     static String item(int status) {
         String type = status == 400 ? "mapper_parsing_exception" : "error_" + status;
+        String reason = status == 400 ? "failed to parse field [n]" : "reason";
         return status < 300
                 ? "{\"index\":{\"status\":" + status + "}}"
-                : "{\"index\":{\"status\":" + status + ",\"error\":{\"type\":\"" + type + "\",\"reason\":\"reason\"}}}";
+                : "{\"index\":{\"status\":" + status + ",\"error\":{\"type\":\"" + type + "\",\"reason\":\"" + reason
+                        + "\"}}}";
     }
 
     private void handle(HttpExchange exchange) throws IOException {
