@@ -3,10 +3,11 @@ package io.barnabas.connect.elasticsearch;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import io.barnabas.connect.elasticsearch.BulkAction.Mode;
 import io.barnabas.connect.elasticsearch.ElasticsearchSinkConfig.NullValues;
 import io.barnabas.connect.elasticsearch.ElasticsearchSinkConfig.WriteMethod;
 import java.io.ByteArrayOutputStream;
@@ -20,34 +21,32 @@ import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/**
- * Turns records into actions that can be repeated.
- *
- * <p>The id of a document depends only on its record. With {@code insert}, its version is the record's offset, so that the server
- * ignores an action if it has a newer version. Updates of single fields cannot have such a version.
- */
+/** Turns records into actions that can be repeated: the id of a document depends only on its record. */
 final class BulkActions {
     private static final JsonFactory JSON = new JsonFactory();
     private static final ObjectReader OBJECTS = new ObjectMapper()
             .readerForMapOf(Object.class)
-            .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    private static final SerializedString LINE_FEED = new SerializedString("\n");
-    private static final int UPDATE_ATTEMPTS = 3;
+            .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
     private final ElasticsearchSinkConfig config;
-    private final boolean ignoresKey;
-    private final boolean replaces;
+    private final Mode mode;
     private final NullValues nullValues;
     private final String versionHeader;
     private final String textField;
 
     BulkActions(ElasticsearchSinkConfig config) {
         this.config = config;
-        ignoresKey = config.getBoolean(ElasticsearchSinkConfig.IGNORE_KEY);
-        replaces = config.choice(ElasticsearchSinkConfig.WRITE_METHOD, WriteMethod.class) == WriteMethod.INSERT;
         nullValues = config.choice(ElasticsearchSinkConfig.NULL_VALUES, NullValues.class);
         versionHeader = config.getString(ElasticsearchSinkConfig.VERSION_HEADER);
         textField = config.getString(ElasticsearchSinkConfig.TEXT_FIELD);
+        if (config.getBoolean(ElasticsearchSinkConfig.IGNORE_KEY)) {
+            mode = Mode.CREATE_AT_POSITION;
+        } else if (config.choice(ElasticsearchSinkConfig.WRITE_METHOD, WriteMethod.class) == WriteMethod.UPSERT) {
+            mode = Mode.UPDATE;
+        } else {
+            mode = versionHeader == null ? Mode.REPLACE_BY_OFFSET : Mode.REPLACE_BY_HEADER;
+        }
     }
 
     /**
@@ -57,12 +56,13 @@ final class BulkActions {
      */
     Optional<BulkAction> of(SinkRecord record) {
         Object value = textField != null && record.value() instanceof String text ? document(text) : record.value();
-        if (value == null && nullValues == NullValues.IGNORE) {
-            return Optional.empty();
-        }
         if (value == null && nullValues == NullValues.FAIL) {
             throw new DataException("The record has no value. Set " + ElasticsearchSinkConfig.NULL_VALUES
                     + " to delete or ignore if this is normal.");
+        }
+        // A record that is a document of its own has nothing to delete.
+        if (value == null && (nullValues == NullValues.IGNORE || mode == Mode.CREATE_AT_POSITION)) {
+            return Optional.empty();
         }
         if (value != null && !(value instanceof Struct) && !(value instanceof Map)) {
             throw new DataException("The value is no object with fields but of type "
@@ -71,10 +71,11 @@ final class BulkActions {
         }
         String index = config.indexOf(record.topic());
         // A transformation can merge topics. Only the original position is unique.
-        String id = ignoresKey
+        String id = mode == Mode.CREATE_AT_POSITION
                 ? record.originalTopic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset()
                 : idFromKey(record.key());
-        return Optional.of(new BulkAction(record, index + "/" + id, replaces, lines(record, value, index, id)));
+        byte[] source = value == null ? new byte[0] : source(record, value);
+        return Optional.of(new BulkAction(record, index, id, mode, version(record), source));
     }
 
     private Map<?, ?> document(String text) {
@@ -97,35 +98,19 @@ final class BulkActions {
                 + "=true to store each record as a document of its own.");
     }
 
-    private byte[] lines(SinkRecord record, Object value, String index, String id) {
-        ByteArrayOutputStream lines = new ByteArrayOutputStream(512);
-        try (JsonGenerator out = JSON.createGenerator(lines)) {
-            out.setRootValueSeparator(LINE_FEED);
-            boolean deletes = value == null;
-            out.writeStartObject();
-            out.writeObjectFieldStart(deletes ? "delete" : replaces ? "index" : "update");
-            out.writeStringField("_index", index);
-            out.writeStringField("_id", id);
-            if (replaces) {
-                out.writeNumberField("version", version(record));
-                out.writeStringField("version_type", "external");
-            } else if (!deletes) {
-                out.writeNumberField("retry_on_conflict", UPDATE_ATTEMPTS);
-            }
-            out.writeEndObject();
-            out.writeEndObject();
-            if (!deletes) {
-                writeDocument(out, record.value() instanceof String ? null : record.valueSchema(), value);
-            }
+    private byte[] source(SinkRecord record, Object value) {
+        ByteArrayOutputStream line = new ByteArrayOutputStream(512);
+        try (JsonGenerator out = JSON.createGenerator(line)) {
+            writeDocument(out, record.value() instanceof String ? null : record.valueSchema(), value);
             out.writeRaw('\n');
         } catch (IOException e) {
             throw new UncheckedIOException("Unexpected I/O error in an in-memory stream", e);
         }
-        return lines.toByteArray();
+        return line.toByteArray();
     }
 
     private void writeDocument(JsonGenerator out, Schema schema, Object value) throws IOException {
-        if (replaces) {
+        if (mode != Mode.UPDATE) {
             ConnectJson.write(out, schema, value);
             return;
         }
@@ -137,7 +122,7 @@ final class BulkActions {
     }
 
     private long version(SinkRecord record) {
-        if (versionHeader == null) {
+        if (mode != Mode.REPLACE_BY_HEADER) {
             return record.kafkaOffset();
         }
         Header header = record.headers().lastWithName(versionHeader);

@@ -66,13 +66,21 @@ final class ConnectJson {
     private static void writeMap(JsonGenerator out, Schema schema, Map<?, ?> map) throws IOException {
         out.writeStartObject();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            if (entry.getKey() == null) {
-                throw new DataException("A map contains the key null, which JSON does not have.");
-            }
-            out.writeFieldName(entry.getKey().toString());
+            out.writeFieldName(name(schema == null ? null : schema.keySchema(), entry.getKey()));
             write(out, schema == null ? null : schema.valueSchema(), entry.getValue());
         }
         out.writeEndObject();
+    }
+
+    private static String name(Schema schema, Object key) {
+        if (key instanceof Date date) {
+            return text(schema, date.toInstant());
+        }
+        if (key instanceof String || key instanceof Number || key instanceof Boolean) {
+            return key.toString();
+        }
+        throw new DataException("A map has a key that is " + (key == null ? "null" : "not a text, number or time")
+                + ", which JSON cannot represent. Drop the map with the transformation ReplaceField.");
     }
 
     private static String text(Schema schema, Instant instant) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.DataException;
@@ -16,12 +17,14 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 
 /**
- * Stores the records that Connect passes before it returns.
+ * Stores the records that Connect passes before it returns, except for {@link DeferredActions}.
  *
  * <p>If the server is not available, Connect keeps the records and passes them again later. In the meantime the task stays a
  * member of its group and can be stopped. The records that are done by then are skipped.
  */
 public final class ElasticsearchSinkTask extends SinkTask {
+    private static final long DEFERRED_CHECK_MS = 1_000;
+
     private ElasticsearchSinkConfig config;
     private BulkActions actions;
     private BulkWriter writer;
@@ -31,6 +34,7 @@ public final class ElasticsearchSinkTask extends SinkTask {
     private final Set<SinkRecord> done = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final LongSupplier nanoTime;
+    private final DeferredActions deferred;
     private Retries retries;
 
     public ElasticsearchSinkTask() {
@@ -39,6 +43,7 @@ public final class ElasticsearchSinkTask extends SinkTask {
 
     ElasticsearchSinkTask(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        deferred = new DeferredActions(nanoTime);
     }
 
     @Override
@@ -53,7 +58,7 @@ public final class ElasticsearchSinkTask extends SinkTask {
         actions = new BulkActions(config);
         retries = new Retries(config, context, nanoTime);
         refused = new RefusedRecords(config, context);
-        writer = new BulkWriter(client, refused, done::add);
+        writer = new BulkWriter(client, refused, deferred, done::add);
         indexes = config.getBoolean(ElasticsearchSinkConfig.IGNORE_SCHEMA) ? null : new IndexCreator(client);
     }
 
@@ -65,6 +70,10 @@ public final class ElasticsearchSinkTask extends SinkTask {
             write(records);
             done.clear();
             retries.reset();
+            if (!deferred.isEmpty()) {
+                // Connect then calls this method in time, even if no record arrives.
+                context.timeout(DEFERRED_CHECK_MS);
+            }
         } catch (UnavailableException e) {
             if (done.size() > doneBefore) {
                 retries.reset();
@@ -74,25 +83,41 @@ public final class ElasticsearchSinkTask extends SinkTask {
     }
 
     private void write(Collection<SinkRecord> records) throws UnavailableException {
-        int maxRecords = config.getInt(ElasticsearchSinkConfig.BATCH_SIZE);
-        int maxBytes = config.getInt(ElasticsearchSinkConfig.BATCH_BYTES);
-        List<BulkAction> batch = new ArrayList<>();
-        int bytes = 0;
+        Batch batch = new Batch();
+        // These are older than the new records, so they go first.
+        for (BulkAction action : deferred.due()) {
+            batch.add(action);
+        }
+        batch.send();
         for (SinkRecord record : records) {
             Optional<BulkAction> action = done.contains(record) ? Optional.empty() : actionFor(record);
-            if (action.isEmpty()) {
-                continue;
+            if (action.isPresent()) {
+                batch.add(action.get());
             }
-            int size = action.get().lines().length;
-            if (batch.size() == maxRecords || !batch.isEmpty() && size > maxBytes - bytes) {
-                writer.write(batch);
-                batch.clear();
-                bytes = 0;
-            }
-            batch.add(action.get());
-            bytes += size;
         }
-        writer.write(batch);
+        batch.send();
+    }
+
+    /** Collects actions, and sends them when it is full. */
+    private final class Batch {
+        private final int maxRecords = config.getInt(ElasticsearchSinkConfig.BATCH_SIZE);
+        private final int maxBytes = config.getInt(ElasticsearchSinkConfig.BATCH_BYTES);
+        private final List<BulkAction> collected = new ArrayList<>();
+        private int bytes;
+
+        void add(BulkAction action) throws UnavailableException {
+            if (collected.size() == maxRecords || action.size() > maxBytes - bytes) {
+                send();
+            }
+            collected.add(action);
+            bytes += action.size();
+        }
+
+        void send() throws UnavailableException {
+            writer.write(collected);
+            collected.clear();
+            bytes = 0;
+        }
     }
 
     private Optional<BulkAction> actionFor(SinkRecord record) throws UnavailableException {
@@ -112,8 +137,14 @@ public final class ElasticsearchSinkTask extends SinkTask {
     }
 
     @Override
+    public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return deferred.limit(offsets);
+    }
+
+    @Override
     public void close(Collection<TopicPartition> partitions) {
         // Connect reads the records again if they are still needed.
+        deferred.close(partitions);
         done.clear();
         retries.reset();
     }

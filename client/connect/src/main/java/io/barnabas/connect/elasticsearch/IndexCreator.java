@@ -36,15 +36,15 @@ final class IndexCreator {
         if (existing.contains(index)) {
             return;
         }
-        int status =
-                client.send("HEAD", "/" + index, "application/json", List.of()).status();
+        int status = client.send("HEAD", SearchClient.path(index), "application/json", List.of())
+                .status();
         if (status == 404) {
             ObjectNode settings = JsonNodeFactory.instance.objectNode();
             fields = 0;
             settings.set("mappings", mapping(schema, new HashSet<>()));
             Response response = client.send(
                     "PUT",
-                    "/" + index,
+                    SearchClient.path(index),
                     "application/json",
                     List.of(settings.toString().getBytes(StandardCharsets.UTF_8)));
             String error = response.body().path("error").path("type").asText();

@@ -1,5 +1,6 @@
 package io.barnabas.connect.elasticsearch;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -7,12 +8,14 @@ import io.barnabas.common.rest.RestClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +27,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 
 /** Sends requests to the first server of the cluster that answers. Used by one thread. */
 final class SearchClient {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     /** Enough for the results of about 100,000 documents. */
     private static final int MAX_RESPONSE_MIB = 32;
 
@@ -81,6 +85,11 @@ final class SearchClient {
             text.append(cause.path("reason").asText());
         }
         return text.toString();
+    }
+
+    /** The path of an index, with the slash at the start. */
+    static String path(String index) {
+        return "/" + URLEncoder.encode(index, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /** Whether a status means that the same request may succeed later. */
@@ -149,7 +158,8 @@ final class SearchClient {
         current = (current + 1) % urls.size();
     }
 
-    private static JsonNode parse(byte[] text) {
+    /** A missing node if the text is not JSON. */
+    static JsonNode parse(byte[] text) {
         try {
             return JSON.readTree(text);
         } catch (IOException e) {

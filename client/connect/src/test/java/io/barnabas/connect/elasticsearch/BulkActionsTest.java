@@ -16,7 +16,7 @@ class BulkActionsTest {
     void shouldUseKeyAsIdAndOffsetAsVersion() {
         assertEquals(
                 """
-                {"index":{"_index":"orders","_id":"k\\"1","version":42,"version_type":"external"}}
+                {"index":{"version":42,"version_type":"external_gte","_id":"k\\"1"}}
                 {"a\\nb":1}
                 """,
                 lines(Map.of(), record("k\"1", Map.of("a\nb", 1))));
@@ -26,7 +26,7 @@ class BulkActionsTest {
     void shouldUsePositionAsIdIfKeyIsIgnored() {
         assertEquals(
                 """
-                {"index":{"_index":"orders","_id":"_Orders+3+42","version":42,"version_type":"external"}}
+                {"create":{"_id":"_Orders+3+42"}}
                 {}
                 """,
                 lines(Map.of("key.ignore", "true"), record(null, Map.of())));
@@ -39,6 +39,7 @@ class BulkActionsTest {
                 "plain", "{\"line\":\"plain\"}",
                 "", "{\"line\":\"\"}",
                 "null", "{\"line\":\"null\"}",
+                "{\"a\":1,\"a\":2}", "{\"line\":\"{\\\"a\\\":1,\\\"a\\\":2}\"}",
                 "{} and more", "{\"line\":\"{} and more\"}");
 
         documents.forEach((text, document) -> assertEquals(
@@ -49,12 +50,20 @@ class BulkActionsTest {
     void shouldUpdateFields() {
         assertEquals(
                 """
-                {"update":{"_index":"sales","_id":"7","retry_on_conflict":3}}
+                {"update":{"retry_on_conflict":3,"_id":"7"}}
                 {"doc":{"a":1},"doc_as_upsert":true}
                 """,
-                lines(
-                        Map.of("write.method", "upsert", "topic.to.external.resource.mapping", "x:y, _Orders:sales"),
-                        record(7L, Map.of("a", 1))));
+                lines(Map.of("write.method", "upsert"), record(7L, Map.of("a", 1))));
+    }
+
+    @Test
+    void shouldUseTheConfiguredIndex() {
+        BulkActions actions = actions(Map.of("topic.to.external.resource.mapping", "x:y, _Orders:sales"));
+
+        assertEquals("sales", actions.of(record("k", Map.of())).orElseThrow().index());
+        assertEquals(
+                "orders",
+                actions(Map.of()).of(record("k", Map.of())).orElseThrow().index());
     }
 
     @Test
@@ -65,7 +74,7 @@ class BulkActionsTest {
                 actions(Map.of("behavior.on.null.values", "ignore")).of(record).isEmpty());
         assertEquals(
                 """
-                {"delete":{"_index":"orders","_id":"k","version":42,"version_type":"external"}}
+                {"delete":{"version":42,"version_type":"external_gte","_id":"k"}}
                 """,
                 lines(Map.of("behavior.on.null.values", "delete"), record));
         assertThrows(DataException.class, () -> actions(Map.of()).of(record));
@@ -111,7 +120,9 @@ class BulkActionsTest {
     }
 
     private static String text(BulkActions actions, SinkRecord record) {
-        return new String(actions.of(record).orElseThrow().lines(), StandardCharsets.UTF_8);
+        BulkAction action = actions.of(record).orElseThrow();
+        return new String(action.command(), StandardCharsets.UTF_8)
+                + new String(action.source(), StandardCharsets.UTF_8);
     }
 
     private static BulkActions actions(Map<String, String> changes) {

@@ -76,6 +76,7 @@ class ConnectJsonTest {
         assertThrows(DataException.class, () -> json(null, Map.of("x", Double.NaN)));
         assertThrows(DataException.class, () -> json(null, Map.of("x", Float.POSITIVE_INFINITY)));
         assertThrows(DataException.class, () -> json(null, Collections.singletonMap(null, 1)));
+        assertThrows(DataException.class, () -> json(null, Map.of(ByteBuffer.allocate(1), 1)));
         assertThrows(DataException.class, () -> json(null, Map.of("x", new Object())));
     }
 

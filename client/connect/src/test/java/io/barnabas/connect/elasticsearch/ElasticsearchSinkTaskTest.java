@@ -1,5 +1,6 @@
 package io.barnabas.connect.elasticsearch;
 
+import static io.barnabas.connect.elasticsearch.FakeSearchServer.conflict;
 import static io.barnabas.connect.elasticsearch.FakeSearchServer.item;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -23,6 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ElasticsearchSinkTaskTest {
+    private static final TopicPartition PARTITION = new TopicPartition("orders", 3);
+
     private final FakeSearchServer server;
     private final FakeSinkTaskContext context = new FakeSinkTaskContext();
     private final ElasticsearchSinkTask task = new ElasticsearchSinkTask(() -> context.nanoTime);
@@ -151,13 +156,105 @@ class ElasticsearchSinkTaskTest {
     }
 
     @Test
-    void shouldAcceptThatServerHasNewerVersion() {
-        start(Map.of());
+    void shouldSkipARecordWhoseHeaderHasAnOldVersion() {
+        start(Map.of("external.version.header", "revision"));
         server.willRespondWithItems(item(409));
+        SinkRecord record = record(0, "a");
+        record.headers().addLong("revision", 1);
 
-        task.put(List.of(record(0, "a")));
+        task.put(List.of(record));
+        putNothingAfterTheWait();
 
         assertEquals(1, server.requests.size());
+    }
+
+    @Test
+    void shouldWriteTheLastRecordOfAKeyWhoseOffsetsStartAgain() {
+        // Given a document from offset 5000 of a topic that was created again
+        start(Map.of());
+        server.willRespondWithItems(conflict(5000), item(201), conflict(5000));
+        task.put(List.of(record(3, "a"), record(4, "b"), record(5, "a")));
+        task.put(List.of());
+        assertEquals(1, server.requests.size());
+        assertEquals(5, committedOffset(6));
+
+        // When
+        putNothingAfterTheWait();
+
+        // Then
+        assertEquals(
+                """
+                {"index":{"version":5001,"version_type":"external_gte","_id":"a"}}
+                {"offset":5}
+                """,
+                server.requests.get(1).body());
+        assertEquals(6, committedOffset(6));
+    }
+
+    @Test
+    void shouldDropARepeatedRecordWhenItsSuccessorArrives() {
+        start(Map.of());
+        server.willRespondWithItems(conflict(2));
+        task.put(List.of(record(0, "a")));
+
+        task.put(List.of(record(2, "a")));
+        putNothingAfterTheWait();
+
+        assertEquals(2, server.requests.size());
+        assertEquals(3, committedOffset(3));
+    }
+
+    @Test
+    void shouldNotOverwriteTheDocumentsOfThePartitionsNextOwner() {
+        start(Map.of());
+        server.willRespondWithItems(conflict(2));
+        task.put(List.of(record(0, "a")));
+
+        task.close(List.of(PARTITION));
+        putNothingAfterTheWait();
+
+        assertEquals(1, server.requests.size());
+    }
+
+    @Test
+    void shouldKeepADeferredRecordUntilTheServerHasDecided() {
+        // Given a server that is busy at the second attempt, and refuses the document at the third
+        start(Map.of("errors.tolerance", "all"));
+        server.willRespondWithItems(conflict(9));
+        server.willRespondWithItems(item(429));
+        server.willRespondWithItems(item(400));
+        task.put(List.of(record(0, "a")));
+
+        // When
+        assertThrows(RetriableException.class, this::putNothingAfterTheWait);
+        assertEquals(0, committedOffset(1));
+        task.put(List.of());
+
+        // Then
+        assertEquals(1, context.deadLetters.size());
+        assertEquals(1, committedOffset(1));
+    }
+
+    @Test
+    void shouldStoreARecordUnderAnotherIdIfItsDocumentCannotBeRead() {
+        start(Map.of("key.ignore", "true"));
+        server.willRespondWithItems(item(409));
+        server.willRespond(403, "{}");
+
+        task.put(List.of(record(0, null)));
+
+        assertTrue(idsOfRequest(2).get(0).startsWith("orders+3+0+"), server.requests::toString);
+    }
+
+    private void putNothingAfterTheWait() {
+        context.nanoTime += TimeUnit.MILLISECONDS.toNanos(DeferredActions.WAIT_MS);
+        task.put(List.of());
+    }
+
+    private long committedOffset(long next) {
+        return task.preCommit(Map.of(PARTITION, new OffsetAndMetadata(next)))
+                .get(PARTITION)
+                .offset();
     }
 
     @Test

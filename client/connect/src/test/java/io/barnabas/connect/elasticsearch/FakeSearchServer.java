@@ -51,6 +51,11 @@ final class FakeSearchServer implements AutoCloseable {
                         + "\"}}}";
     }
 
+    static String conflict(long storedVersion) {
+        return "{\"index\":{\"status\":409,\"error\":{\"reason\":\"[a]: version conflict, current version ["
+                + storedVersion + "] is higher than the one provided [0]\"}}}";
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         requests.add(new Request(
@@ -60,8 +65,8 @@ final class FakeSearchServer implements AutoCloseable {
                 body));
         Response response = responses.poll();
         if (response == null) {
-            int actions = (int)
-                    body.lines().filter(line -> line.contains("\"_index\"")).count();
+            int actions =
+                    (int) body.lines().filter(line -> line.contains("\"_id\"")).count();
             response = new Response(
                     200, "{\"items\":[" + String.join(",", Collections.nCopies(actions, item(201))) + "]}");
         }

@@ -42,6 +42,8 @@ public final class OpenSearchNode extends Node {
                 .put("http.type", "netty4")
                 .put("http.port", "0")
                 .put("transport.port", "0")
+                // The connector must also work with a server that checks permissions by the path of a request.
+                .put("rest.action.multi.allow_explicit_index", false)
                 // A nearly full disk would make all indexes read-only.
                 .put("cluster.routing.allocation.disk.threshold_enabled", false)
                 .build();

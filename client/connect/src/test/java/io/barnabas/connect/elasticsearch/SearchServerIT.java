@@ -1,6 +1,7 @@
 package io.barnabas.connect.elasticsearch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,17 +10,21 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,6 +78,79 @@ class SearchServerIT {
         // Then
         assertEquals("{\"n\":2}", source("sink-keys", "a"));
         assertEquals(1, count("sink-keys"));
+    }
+
+    @Test
+    void shouldStoreTheRecordsOfATopicThatWasCreatedAgain() throws Exception {
+        // Given documents as version 1.0.0 stores them
+        for (String id : List.of("changed", "deleted", "same-offset")) {
+            int offset = id.equals("same-offset") ? 2 : 5000;
+            put("/sink-again/_doc/" + id + "?version_type=external&version=" + offset, "{\"n\":-1}");
+        }
+        ElasticsearchSinkTask task = task(Map.of("behavior.on.null.values", "delete"));
+
+        // When
+        task.put(List.of(
+                record("sink-again", 0, "changed", Map.of("n", 0)),
+                record("sink-again", 1, "deleted", null),
+                record("sink-again", 2, "same-offset", Map.of("n", 2))));
+        context.nanoTime += TimeUnit.MILLISECONDS.toNanos(DeferredActions.WAIT_MS);
+        task.put(List.of());
+
+        // Then
+        assertEquals("{\"n\":0}", source("sink-again", "changed"));
+        assertEquals("{\"n\":2}", source("sink-again", "same-offset"));
+        assertEquals(2, count("sink-again"));
+    }
+
+    @Test
+    void shouldKeepBothRecordsOfOnePositionIfKeysAreIgnored() throws Exception {
+        // Given a document as version 1.0.0 stores it, and a newer one
+        put("/sink-log/_doc/sink-log%2B0%2B0?version_type=external&version=0", "{\"n\":0}");
+        ElasticsearchSinkTask task = task(Map.of("key.ignore", "true"));
+        task.put(List.of(record("sink-log", 0, null, Map.of("n", 0)), record("sink-log", 1, null, Map.of("n", 1))));
+        assertEquals(2, count("sink-log"));
+
+        // When the records of the new topic arrive twice
+        List<SinkRecord> records =
+                List.of(record("sink-log", 0, null, Map.of("n", 2)), record("sink-log", 1, null, Map.of("n", 3)));
+        task.put(records);
+        task.put(records);
+
+        // Then
+        assertEquals(4, count("sink-log"));
+        assertEquals("{\"n\":0}", source("sink-log", "sink-log%2B0%2B0"));
+    }
+
+    @Test
+    void shouldTellWrongDocumentsFromAFullIndex() throws Exception {
+        // Given
+        put(
+                "/sink-full",
+                """
+                {"settings": {"index.mapping.total_fields.limit": 5},
+                 "mappings": {"properties": {"k": {"type": "keyword"}, "o": {"dynamic": "strict", "properties": {}}}}}""");
+        ElasticsearchSinkTask task = task(Map.of("errors.tolerance", "all"));
+        List<Map<String, ?>> wrong = List.of(
+                Map.of("k", "x".repeat(40_000)),
+                Map.of("k.inner", 1),
+                Map.of("o", 1),
+                Map.of("o", Map.of("unknown", 1)),
+                Map.of("mixed", List.of(1, "text")),
+                Map.of("mixed", List.of(1, Map.of("a", 1))),
+                Map.of("", 1),
+                Map.of(".", 1),
+                Map.of("a..b", 1),
+                Map.of("_id", 1));
+
+        // When
+        wrong.forEach(document -> task.put(List.of(record("sink-full", 0, "a", document))));
+        List<SinkRecord> valid = List.of(record("sink-full", 1, "b", Map.of("a", 1, "b", 1, "c", 1, "d", 1)));
+        ConnectException failure = assertThrows(ConnectException.class, () -> task.put(valid));
+
+        // Then
+        assertTrue(failure.getMessage().contains("Limit of total fields"), failure::getMessage);
+        assertEquals(wrong.size(), context.deadLetters.size(), context.deadLetters::toString);
     }
 
     @Test
@@ -139,7 +217,7 @@ class SearchServerIT {
     private ElasticsearchSinkTask task(Map<String, String> changes) {
         Map<String, String> settings = new HashMap<>(Map.of("connection.url", url, "schema.ignore", "true"));
         settings.putAll(changes);
-        ElasticsearchSinkTask task = new ElasticsearchSinkTask();
+        ElasticsearchSinkTask task = new ElasticsearchSinkTask(() -> context.nanoTime);
         task.initialize(context);
         task.start(settings);
         return task;
@@ -160,6 +238,15 @@ class SearchServerIT {
 
     private static JsonNode get(String path) throws Exception {
         return new ObjectMapper().readTree(text(path));
+    }
+
+    private static void put(String path, String json) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url + path))
+                .header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString(json))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+        assertTrue(response.statusCode() < 300, response::body);
     }
 
     private static String text(String path) throws Exception {
