@@ -1,6 +1,8 @@
 package io.barnabas.connect.avro;
 
 import io.barnabas.connect.converter.ConverterSettings;
+import io.barnabas.connect.converter.Loss;
+import io.barnabas.connect.converter.Reading;
 import io.barnabas.connect.converter.RegistryConverter;
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.SchemaId;
@@ -11,6 +13,7 @@ import io.barnabas.schema.avro.AvroSchema;
 import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.schema.serde.AvroFraming;
 import io.barnabas.schema.serde.AvroSubjects;
+import io.barnabas.schema.serde.BinaryInput;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.ByteArrayOutputStream;
@@ -159,21 +162,25 @@ public final class AvroConverter extends RegistryConverter {
     }
 
     @Override
-    protected SchemaAndValue decode(String topic, byte[] data) {
+    protected SchemaAndValue decode(String topic, byte[] data, Reading reading) {
         TopicId key = new TopicId(topic, recordSubject(topic), SchemaPrefix.schemaId(data));
         ReaderSchema reader = reader(key);
         // Also before a conversion, because Avro's own reader trusts the lengths in a record.
-        SchemaAndValue record = read(reader, data);
+        SchemaAndValue record = read(reader, data, reading);
         // Plain bytes are not in Avro's encoding, and have nothing to convert.
         if (latestVersions == null || reader.avro().getType() == org.apache.avro.Schema.Type.BYTES) {
             return record;
         }
         byte[] upgraded = upgraded(key, reader, data);
-        return read(reader(new TopicId(topic, reader.subject(), SchemaPrefix.schemaId(upgraded))), upgraded);
+        return read(reader(new TopicId(topic, reader.subject(), SchemaPrefix.schemaId(upgraded))), upgraded, reading);
     }
 
-    private static SchemaAndValue read(ReaderSchema reader, byte[] data) {
-        Object value = new AvroReader(AvroFraming.unwrap(reader.avro(), data)).read(reader.avro(), reader.schema());
+    private static SchemaAndValue read(ReaderSchema reader, byte[] data, Reading reading) {
+        BinaryInput input = AvroFraming.unwrap(reader.avro(), data);
+        Object value = new AvroReader(input).read(reader.avro(), reader.schema());
+        if (input.hasMore()) {
+            reading.leaveOut(Loss.TRAILING_BYTES);
+        }
         if (value == null) {
             return SchemaAndValue.NULL;
         }

@@ -11,13 +11,14 @@ import org.apache.avro.Schema.Type;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.DataException;
 
 /** Decodes Avro records into values of the schemas that {@link ConnectSchemas} made for them. */
 final class AvroReader {
     private final BinaryInput input;
 
     AvroReader(BinaryInput input) {
-        this.input = input;
+        this.input = input.exact();
     }
 
     Object read(org.apache.avro.Schema avro, Schema schema) {
@@ -85,7 +86,11 @@ final class AvroReader {
         if (schema.type() == Schema.Type.STRUCT) {
             Struct struct = new Struct(schema);
             for (Field field : schema.fields()) {
-                struct.put(field, read(avro.getFields().get(field.index()).schema(), field.schema()));
+                try {
+                    struct.put(field, read(avro.getFields().get(field.index()).schema(), field.schema()));
+                } catch (DataException | NumberFormatException | RecordFormatException e) {
+                    throw new RecordFormatException("in the field " + field.name() + ": " + e.getMessage(), e);
+                }
             }
             value = struct;
         } else if (schema.type() == Schema.Type.ARRAY) {
@@ -106,6 +111,7 @@ final class AvroReader {
     }
 
     private void readEntry(org.apache.avro.Schema avro, Schema schema, Map<Object, Object> entries) {
+        int size = entries.size();
         if (avro.getType() == Type.MAP) {
             String key = input.readText(input.readZigZag());
             entries.put(key, read(avro.getValueType(), schema.valueSchema()));
@@ -113,6 +119,9 @@ final class AvroReader {
             List<org.apache.avro.Schema.Field> fields = avro.getElementType().getFields();
             Object key = read(fields.get(0).schema(), schema.keySchema());
             entries.put(key, read(fields.get(1).schema(), schema.valueSchema()));
+        }
+        if (entries.size() == size) {
+            throw new RecordFormatException("A map has a key twice");
         }
     }
 }

@@ -42,7 +42,7 @@ public final class ConverterSettings {
         });
     }
 
-    private static String text(Object value) {
+    static String text(Object value) {
         return value == null ? "" : value.toString().trim();
     }
 

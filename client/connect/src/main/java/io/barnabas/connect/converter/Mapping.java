@@ -2,7 +2,6 @@ package io.barnabas.connect.converter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.barnabas.schema.serde.BinaryInput;
 import io.barnabas.schema.serde.RecordFormatException;
 import java.time.DateTimeException;
 import java.util.ArrayList;
@@ -10,12 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
-import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.DataException;
 
 /**
  * A schema of Connect, with the function that makes its values from a tree of JSON. Records in Protobuf are decoded to such a tree too.
@@ -24,19 +24,7 @@ import org.apache.kafka.connect.data.Struct;
 public record Mapping(Schema schema, Conversion conversion) {
     /** Makes a value from JSON that is not null. */
     public interface Conversion {
-        /** @param limit counts the fields of structs, because the two bytes of an empty object can stand for thousands */
-        Object apply(Schema schema, JsonNode json, BinaryInput limit);
-    }
-
-    /**
-     * A field of a struct.
-     *
-     * @param source finds the field's value in the JSON of the struct, or returns null
-     */
-    public record Member(String name, Mapping mapping, UnaryOperator<JsonNode> source) {
-        public Member(String name, Mapping mapping) {
-            this(name, mapping, object -> object.get(name));
-        }
+        Object apply(Schema schema, JsonNode json, Reading reading);
     }
 
     /**
@@ -46,75 +34,70 @@ public record Mapping(Schema schema, Conversion conversion) {
      * @param conversion throws one of the JDK's exceptions for numbers, times and arguments if the JSON is something else
      */
     public static Mapping simple(SchemaBuilder type, String expected, Function<JsonNode, Object> conversion) {
-        return new Mapping(type.optional().build(), (schema, json, limit) -> {
-            try {
-                return conversion.apply(json);
-            } catch (ArithmeticException | DateTimeException | IllegalArgumentException e) {
-                throw new RecordFormatException("expected " + expected, e);
-            }
-        });
+        return new Mapping(
+                type.optional().build(),
+                (schema, json, reading) -> attempt(expected, reading, () -> conversion.apply(json)));
+    }
+
+    static Object attempt(String expected, Reading reading, Supplier<Object> conversion) {
+        try {
+            return conversion.get();
+        } catch (ArithmeticException | DataException | DateTimeException | IllegalArgumentException e) {
+            throw reading.unfit(expected);
+        }
     }
 
     public static Mapping array(Mapping items) {
-        return new Mapping(SchemaBuilder.array(items.schema).optional().build(), (schema, json, limit) -> {
-            require(json.isArray(), "an array");
+        return new Mapping(SchemaBuilder.array(items.schema).optional().build(), (schema, json, reading) -> {
+            if (!json.isArray()) {
+                throw reading.unfit("an array");
+            }
             List<Object> values = new ArrayList<>(json.size());
-            json.forEach(item -> values.add(items.read(item, limit)));
+            json.forEach(item -> values.add(items.read(item, reading)));
             return values;
         });
     }
 
-    /** A map from an object, whose names are the keys as text, or from an array of objects with a key and a value. */
+    /** A map from an object, whose names are the keys as text. */
     public static Mapping map(Mapping keys, Mapping values) {
-        return new Mapping(
-                SchemaBuilder.map(keys.schema, values.schema).optional().build(), (schema, json, limit) -> {
-                    require(
-                            json.isObject()
-                                    || (json.isArray() && json.valueStream().allMatch(entry -> entry.has("key"))),
-                            "a map");
-                    Map<Object, Object> map = new LinkedHashMap<>();
-                    if (json.isObject()) {
-                        json.forEachEntry((key, value) ->
-                                map.put(keys.read(new TextNode(key), limit), values.read(value, limit)));
-                    } else {
-                        json.forEach(entry ->
-                                map.put(keys.read(entry.get("key"), limit), values.read(entry.get("value"), limit)));
-                    }
-                    return map;
-                });
-    }
-
-    public static Mapping struct(SchemaBuilder struct, List<Member> members) {
-        members.forEach(member -> struct.field(member.name, member.mapping.schema));
-        return new Mapping(struct.optional().build(), toStruct(members));
-    }
-
-    /** @param members may still be incomplete, so that a struct can contain itself */
-    public static Conversion toStruct(List<Member> members) {
-        return (schema, json, limit) -> {
-            require(json.isObject(), "an object");
-            Struct struct = new Struct(schema);
-            for (Member member : members) {
-                limit.countValue();
-                try {
-                    struct.put(member.name, member.mapping.read(member.source.apply(json), limit));
-                } catch (RecordFormatException e) {
-                    throw new RecordFormatException("in the field " + member.name + ", " + e.getMessage(), e);
-                }
+        return new Mapping(mapSchema(keys, values), (schema, json, reading) -> {
+            if (!json.isObject()) {
+                throw reading.unfit("an object");
             }
-            return struct;
-        };
+            Map<Object, Object> map = new LinkedHashMap<>();
+            json.forEachEntry(
+                    (key, value) -> map.put(keys.read(new TextNode(key), reading), values.read(value, reading)));
+            return map;
+        });
     }
 
-    private static void require(boolean fits, String expected) {
-        if (!fits) {
-            throw new RecordFormatException("expected " + expected);
-        }
+    /** A map from an array of objects with a key and a value. */
+    public static Mapping entries(Mapping keys, Mapping values) {
+        return new Mapping(mapSchema(keys, values), (schema, json, reading) -> {
+            if (!json.isArray() || !json.valueStream().allMatch(Mapping::isEntry)) {
+                throw reading.unfit("an array of keys and values");
+            }
+            Map<Object, Object> map = new LinkedHashMap<>();
+            json.forEach(
+                    entry -> map.put(keys.read(entry.get("key"), reading), values.read(entry.get("value"), reading)));
+            if (map.size() != json.size()) {
+                throw reading.unfit("a map that has each key once");
+            }
+            return map;
+        });
     }
 
-    /** The same for a type whose value is only a part of its JSON. */
+    private static Schema mapSchema(Mapping keys, Mapping values) {
+        return SchemaBuilder.map(keys.schema, values.schema).optional().build();
+    }
+
+    private static boolean isEntry(JsonNode entry) {
+        return entry.has("key") && entry.size() == (entry.has("value") ? 2 : 1);
+    }
+
+    /** The same for a type whose value is only a part of its JSON, or has another form there. */
     public Mapping from(UnaryOperator<JsonNode> part) {
-        return new Mapping(schema, (type, json, limit) -> conversion.apply(type, part.apply(json), limit));
+        return new Mapping(schema, (type, json, reading) -> conversion.apply(type, part.apply(json), reading));
     }
 
     public Mapping required() {
@@ -154,15 +137,15 @@ public record Mapping(Schema schema, Conversion conversion) {
     /**
      * Converts a whole key or value.
      *
-     * @param data its bytes, whose number limits the size of the result
      * @throws RecordFormatException if the JSON does not fit
      */
-    public SchemaAndValue convert(JsonNode json, byte[] data) {
-        Object value = read(json, new BinaryInput(data, 0));
+    public SchemaAndValue convert(JsonNode json, Reading reading) {
+        Object value = read(json, reading);
         return value == null ? SchemaAndValue.NULL : new SchemaAndValue(schema, value);
     }
 
-    private Object read(JsonNode json, BinaryInput limit) {
-        return json == null || json.isNull() ? null : conversion.apply(schema, json, limit);
+    /** Converts a part of a key or value. It is null if the JSON is null or missing. */
+    public Object read(JsonNode json, Reading reading) {
+        return json == null || json.isNull() ? null : conversion.apply(schema, json, reading);
     }
 }

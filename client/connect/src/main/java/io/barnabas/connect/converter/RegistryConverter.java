@@ -13,6 +13,8 @@ import io.barnabas.schema.serde.SchemaPrefix;
 import io.barnabas.schema.serde.SubjectNames;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Header;
@@ -41,6 +43,7 @@ public abstract class RegistryConverter implements Converter {
     private final SchemaType format;
     private SchemaRegistryClient registry;
     private SubjectNames subjectNames;
+    private LossLogger losses;
     private boolean isKey;
 
     /**
@@ -62,13 +65,18 @@ public abstract class RegistryConverter implements Converter {
     /**
      * Decodes a key or value that begins with a {@link SchemaPrefix}.
      *
+     * @param reading takes note of the parts that are left out
      * @throws RecordFormatException if it does not fit its schema
      */
-    protected abstract SchemaAndValue decode(String topic, byte[] data);
+    protected abstract SchemaAndValue decode(String topic, byte[] data, Reading reading);
 
     @Override
     public void configure(Map<String, ?> settings, boolean isKey) {
         this.isKey = isKey;
+        losses = new LossLogger(
+                prefix(),
+                LoggerFactory.getLogger(getClass())::warn,
+                CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
         ConverterSettings.throwIfHasRules(settings);
         ConverterSettings.throwIfChanged(settings, ConverterSettings.FIXED);
         Long retryTimeoutMs =
@@ -85,6 +93,10 @@ public abstract class RegistryConverter implements Converter {
 
     private String part() {
         return isKey ? "key" : "value";
+    }
+
+    private String prefix() {
+        return isKey ? "key.converter." : "value.converter.";
     }
 
     protected final SchemaRegistryClient registry() {
@@ -164,7 +176,10 @@ public abstract class RegistryConverter implements Converter {
                     + " org.apache.kafka.connect.storage.StringConverter for text");
         }
         try {
-            return decode(topic, data);
+            Reading reading = new Reading(data, prefix());
+            SchemaAndValue decoded = decode(topic, data, reading);
+            reading.losses().forEach((loss, place) -> losses.add(topic, loss, place));
+            return decoded;
         } catch (SchemaRegistryException e) {
             if (!e.isUnknownSchema()) {
                 throw registryError(topic, e);

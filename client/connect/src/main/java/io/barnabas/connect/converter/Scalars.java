@@ -1,16 +1,19 @@
 package io.barnabas.connect.converter;
 
+import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.schema.serde.RecordFormatException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.Date;
 import java.util.function.Function;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
-/** The mappings of simple types. They also accept values in quotes, as Protobuf has them for numbers of 64 bits and for keys of maps. */
+/** The mappings of simple types. Each refuses a value that it would have to change, such as the string "007" for a number. */
 public final class Scalars {
     public static final Mapping INT8 =
             Mapping.simple(SchemaBuilder.int8(), "a whole number of 8 bits", json -> number(json)
@@ -24,17 +27,13 @@ public final class Scalars {
     public static final Mapping INT64 =
             Mapping.simple(SchemaBuilder.int64(), "a whole number of 64 bits", json -> number(json)
                     .longValueExact());
-    public static final Mapping FLOAT32 = Mapping.simple(
-            SchemaBuilder.float32(),
-            "a number",
-            json -> json.isNumber() ? inRange(json, json.floatValue()) : Float.parseFloat(json.asText()));
-    public static final Mapping FLOAT64 = Mapping.simple(
-            SchemaBuilder.float64(),
-            "a number",
-            json -> json.isNumber() ? inRange(json, json.doubleValue()) : Double.parseDouble(json.asText()));
+    public static final Mapping FLOAT32 =
+            Mapping.simple(SchemaBuilder.float32(), "a number that float32 holds without rounding", Scalars::float32);
+    public static final Mapping FLOAT64 =
+            Mapping.simple(SchemaBuilder.float64(), "a number that float64 holds without rounding", Scalars::float64);
     public static final Mapping BOOLEAN = Mapping.simple(SchemaBuilder.bool(), "true or false", json -> {
-        check(json.asText().equals("true") || json.asText().equals("false"));
-        return json.asBoolean();
+        check(json.isBoolean());
+        return json.booleanValue();
     });
     /** A string, or the JSON text of any other value. */
     public static final Mapping TEXT = Mapping.simple(
@@ -50,13 +49,17 @@ public final class Scalars {
      * leaves 20 digits before the point in a column of the usual 38.
      */
     private static final int UNDECLARED_SCALE = 18;
+    /** A normal double gives back every number with so many digits. */
+    private static final int SAFE_DOUBLE_DIGITS = 15;
+
+    private static final int NANOS_PER_MILLI = 1_000_000;
 
     private Scalars() {}
 
     /**
      * A decimal. It is never rounded.
      *
-     * @param scale as the schema declares it. If it is null, a number with more digits than {@link #UNDECLARED_SCALE} keeps them
+     * @param scale as the schema declares it, or null for {@link #UNDECLARED_SCALE}
      * @param precision as the schema declares it, or null
      */
     public static Mapping decimal(String scale, String precision, Function<JsonNode, BigDecimal> reader) {
@@ -68,31 +71,82 @@ public final class Scalars {
         if (scale != null && precision != null) {
             type.parameter("connect.decimal.precision", precision);
         }
-        String expected = "a decimal with up to " + (scale == null ? MAX_DIGITS : digits) + " digits after the point";
-        return Mapping.simple(type, expected, json -> {
+        return Mapping.simple(type, "a decimal with up to " + digits + " digits after the point", json -> {
             BigDecimal number = reader.apply(json);
             check(Math.abs((long) number.scale()) <= MAX_DIGITS
                     && number.unscaledValue().bitLength() <= 4 * MAX_DIGITS);
-            boolean needsMore = scale == null
-                    && number.scale() > digits
-                    && number.stripTrailingZeros().scale() > digits;
-            return needsMore ? number : number.setScale(digits, RoundingMode.UNNECESSARY);
+            return number.setScale(digits, RoundingMode.UNNECESSARY);
         });
     }
 
-    /** Refuses an exact number that has become infinite. */
-    private static <T extends Number> T inRange(JsonNode json, T value) {
-        check(json.isFloat() || json.isDouble() || Double.isFinite(value.doubleValue()));
+    /** A timestamp or a time of day. Connect has only milliseconds for them, so further digits count as a loss. */
+    public static Mapping time(SchemaBuilder type, String expected, Function<JsonNode, Instant> reader) {
+        return new Mapping(
+                type.optional().build(),
+                (schema, json, reading) -> Mapping.attempt(expected, reading, () -> {
+                    Instant time = reader.apply(json);
+                    if (time.getNano() % NANOS_PER_MILLI != 0) {
+                        reading.leaveOut(Loss.BELOW_MILLISECOND);
+                    }
+                    return Date.from(time);
+                }));
+    }
+
+    private static double float64(JsonNode json) {
+        if (isBinary(json)) {
+            return json.doubleValue();
+        }
+        BigDecimal number = number(json);
+        double value = number.doubleValue();
+        check(Double.isFinite(value));
+        check((number.precision() <= SAFE_DOUBLE_DIGITS && Math.abs(value) >= Double.MIN_NORMAL)
+                || isPrinted(number, value, NumberOutput.toString(value, true), Double.toString(value)));
         return value;
     }
 
-    /** The exact value of a number with or without quotes. */
-    public static BigDecimal number(JsonNode json) {
-        if (json.isNumber()) {
-            return json.decimalValue();
+    private static float float32(JsonNode json) {
+        if (isBinary(json)) {
+            return json.floatValue();
         }
-        check(json.asText().length() <= MAX_DIGITS);
-        return new BigDecimal(json.asText());
+        BigDecimal number = number(json);
+        float value = number.floatValue();
+        check(Float.isFinite(value)
+                && (isPrinted(number, value, NumberOutput.toString(value, true), Float.toString(value))
+                        // Python has no floats of 32 bits, and prints them as doubles.
+                        || isPrinted(number, value, NumberOutput.toString((double) value, true))));
+        return value;
+    }
+
+    /** Whether the value has no decimal digits that could be lost: it comes from Protobuf, is -0.0, or is not finite. */
+    private static boolean isBinary(JsonNode json) {
+        return json.isFloat() || json.isDouble();
+    }
+
+    /**
+     * Whether a binary value gives a number back when it is printed with as many digits.
+     *
+     * @param usualForms what common printers make of the value. Their last digit is not always the nearest: the shortest form of
+     *     2^-44 ends with 2 instead of 1, and Java before version 19 has more such cases
+     */
+    private static boolean isPrinted(BigDecimal number, double value, String... usualForms) {
+        for (String form : usualForms) {
+            if (new BigDecimal(form).compareTo(number) == 0) {
+                return true;
+            }
+        }
+        BigDecimal error = new BigDecimal(value).subtract(number).abs();
+        return error.add(error).compareTo(number.stripTrailingZeros().ulp()) <= 0;
+    }
+
+    public static BigDecimal number(JsonNode json) {
+        check(json.isNumber());
+        return json.decimalValue();
+    }
+
+    /** The number in a text, for formats that write numbers so. */
+    public static BigDecimal parseNumber(String text) {
+        check(text.length() <= MAX_DIGITS);
+        return new BigDecimal(text);
     }
 
     public static byte[] bytes(JsonNode base64) {

@@ -1,20 +1,18 @@
 package io.barnabas.connect.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.barnabas.connect.converter.Mapping;
-import io.barnabas.connect.converter.Mapping.Member;
+import io.barnabas.connect.converter.MappingOptions;
+import io.barnabas.connect.converter.Reading;
 import io.barnabas.connect.converter.Scalars;
+import io.barnabas.connect.converter.Structs;
+import io.barnabas.connect.converter.Structs.Member;
 import io.barnabas.schema.json.JsonSchema;
 import io.barnabas.schema.serde.RecordFormatException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.TemporalAccessor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,6 +42,9 @@ import org.apache.kafka.connect.data.Timestamp;
  * {@code oneOf}. If the parts agree on a type, the value gets it, and an object has the properties of all parts. A value for which
  * Connect has no type, such as a recursive one, is its JSON text. So is a property that only {@code then} or {@code else} declares, because
  * it may have any type when that branch does not apply.
+ *
+ * <p>A schema can allow more than the type that it gets here, for example through a reference to an empty schema. The mappings refuse
+ * such a value, and never convert it.
  */
 final class JsonMappings {
     /** A few references can stand for billions of parts. */
@@ -53,19 +54,23 @@ final class JsonMappings {
     private static final List<String> TYPE_KEYWORDS =
             List.of("type", "properties", "required", "const", "enum", "$ref", "allOf", "anyOf", "oneOf");
 
+    private final JsonOptions options;
     private final UnaryOperator<JsonNode> references;
     /** The parts of the enclosing objects and arrays, to detect recursion. */
     private final Deque<Set<JsonNode>> open = new ArrayDeque<>();
 
     private int count;
 
-    private JsonMappings(JsonSchema schema) {
+    private JsonMappings(JsonSchema schema, JsonOptions options) {
+        this.options = options;
         references = schema.newReferenceResolver();
     }
 
     /** Null if Connect has no type for the values of the schema. */
-    static Mapping of(JsonSchema schema) {
-        return new JsonMappings(schema).find(List.of(schema.root()));
+    static Mapping of(JsonSchema schema, JsonOptions options) {
+        return options.common().isText(MappingOptions.WHOLE)
+                ? Scalars.TEXT
+                : new JsonMappings(schema, options).find(List.of(schema.root()));
     }
 
     private Mapping orText(List<JsonNode> schemas) {
@@ -171,13 +176,11 @@ final class JsonMappings {
         return switch (type) {
             case "boolean" -> Scalars.BOOLEAN;
             case "integer" -> Scalars.INT64;
-            case "number" -> Scalars.decimal(scaleOf(common(parts, "multipleOf")), null, Scalars::number);
+            case "number" -> number(common(parts, "multipleOf"));
             case "string" ->
                 switch (common(parts, "format").asText()) {
-                    case "date-time" ->
-                        Mapping.simple(
-                                Timestamp.builder(), "a time such as 2026-01-31T08:15:00Z", JsonMappings::timestamp);
-                    case "date" -> Mapping.simple(Date.builder(), "a date such as 2026-01-31", JsonMappings::date);
+                    case "date-time" -> options.common().hasTextTimes() ? Scalars.TEXT : JsonTimes.TIMESTAMP;
+                    case "date" -> JsonTimes.DATE;
                     default -> Scalars.TEXT;
                 };
             // The items of a tuple have different types, and a part without "items" allows any.
@@ -191,10 +194,12 @@ final class JsonMappings {
         };
     }
 
-    private static String scaleOf(JsonNode multipleOf) {
-        return multipleOf.isNumber()
-                ? Integer.toString(Math.max(0, multipleOf.decimalValue().scale()))
-                : null;
+    private Mapping number(JsonNode multipleOf) {
+        if (multipleOf.isNumber()) {
+            int scale = Math.max(0, multipleOf.decimalValue().scale());
+            return Scalars.decimal(Integer.toString(scale), null, Scalars::number);
+        }
+        return options.hasDecimalNumbers() ? Scalars.decimal(null, null, Scalars::number) : Scalars.FLOAT64;
     }
 
     /** The type that a schema from Confluent's converter declares with its own keywords, or null. */
@@ -223,13 +228,20 @@ final class JsonMappings {
                     case "int8" -> Scalars.INT8;
                     case "int16" -> Scalars.INT16;
                     case "int32" -> Scalars.INT32;
-                    case "float32" -> Scalars.FLOAT32;
-                    case "float64" -> Scalars.FLOAT64;
+                    case "float32" -> Scalars.FLOAT32.from(JsonMappings::withNotFinite);
+                    case "float64" -> Scalars.FLOAT64.from(JsonMappings::withNotFinite);
                     case "bytes" -> Scalars.BYTES;
                     case "map" -> parts.get(0).has("items") ? entries(all(parts, "items")) : null;
                     default -> null;
                 };
         };
+    }
+
+    /** JSON has no numbers for these values, so Confluent's converter writes strings. */
+    private static JsonNode withNotFinite(JsonNode json) {
+        return json.isTextual() && Set.of("NaN", "Infinity", "-Infinity").contains(json.textValue())
+                ? new DoubleNode(Double.parseDouble(json.textValue()))
+                : json;
     }
 
     /** Its value is a number, or the bytes of the digits in Base64. Only the scale gives these bytes a meaning. */
@@ -246,7 +258,7 @@ final class JsonMappings {
     /** A map whose keys are not strings. */
     private Mapping entries(List<JsonNode> items) {
         List<JsonNode> properties = all(items, "properties");
-        return Mapping.map(orText(all(properties, "key")), orText(all(properties, "value")));
+        return Mapping.entries(orText(all(properties, "key")), orText(all(properties, "value")));
     }
 
     private Mapping object(List<JsonNode> parts, List<JsonNode> withBranches) {
@@ -276,7 +288,8 @@ final class JsonMappings {
                 .filter(name -> !properties.containsKey(name))
                 .distinct()
                 .forEach(name -> members.add(new Member(name, Scalars.TEXT)));
-        return Mapping.struct(SchemaBuilder.struct(), members);
+        Set<String> declared = members.stream().map(Member::name).collect(Collectors.toSet());
+        return Structs.of(SchemaBuilder.struct(), members, declared, options.common());
     }
 
     /**
@@ -285,7 +298,7 @@ final class JsonMappings {
      * @param isInAllParts if false, there is no default, because the object may belong to an alternative without this property
      */
     private Member member(String name, List<JsonNode> schemas, boolean isInAllParts) {
-        Mapping mapping = orText(schemas);
+        Mapping mapping = options.common().isText(name) ? Scalars.TEXT : orText(schemas);
         JsonNode fallback = common(
                 schemas.stream()
                         .map(schema -> schema.has("$ref") && !schema.has("default") ? references.apply(schema) : schema)
@@ -300,22 +313,10 @@ final class JsonMappings {
     /** JSON Schema allows a default of any type. */
     private static boolean fits(Mapping mapping, JsonNode value) {
         try {
-            mapping.convert(value, new byte[0]);
+            mapping.read(value, new Reading(new byte[0], ""));
             return true;
         } catch (RecordFormatException e) {
             return false;
         }
-    }
-
-    /** A time without a zone is in UTC, as in SQL. */
-    private static java.util.Date timestamp(JsonNode json) {
-        TemporalAccessor time = DateTimeFormatter.ISO_DATE_TIME.parseBest(
-                json.asText().replace(' ', 'T'), Instant::from, LocalDateTime::from);
-        return java.util.Date.from(
-                time instanceof LocalDateTime local ? local.toInstant(ZoneOffset.UTC) : (Instant) time);
-    }
-
-    private static java.util.Date date(JsonNode json) {
-        return java.util.Date.from(LocalDate.parse(json.asText()).atStartOfDay().toInstant(ZoneOffset.UTC));
     }
 }

@@ -7,12 +7,15 @@ import io.barnabas.connect.converter.Mapping;
 import io.barnabas.connect.converter.Scalars;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoField;
+import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -27,35 +30,66 @@ final class LogicalTypes {
      * Null for an ordinary message. The fields count too, because a schema can declare its own message of such a name.
      *
      * @param parameters those of the field that has this type
+     * @param isText whether the value becomes a string, which can hold every value of the message
+     * @param hasTextTimes the same for only those types that have nanoseconds
      */
-    static Mapping find(Descriptor message, Map<String, String> parameters) {
+    static Mapping find(Descriptor message, Map<String, String> parameters, boolean isText, boolean hasTextTimes) {
         String fields =
                 message.getFields().stream().map(FieldDescriptor::getName).collect(Collectors.joining(" "));
         String scale = parameters.get("scale");
         String precision = parameters.get("precision");
         return switch (message.getFullName() + ": " + fields) {
             case "google.protobuf.Timestamp: seconds nanos" ->
-                Mapping.simple(Timestamp.builder(), "a timestamp", LogicalTypes::timestamp);
+                isText || hasTextTimes
+                        ? text(LogicalTypes::timestampText)
+                        : Scalars.time(Timestamp.builder(), "a timestamp", LogicalTypes::timestamp);
             case "google.type.Date: year month day" ->
-                Mapping.simple(Date.builder(), "a complete date", LogicalTypes::date);
+                isText
+                        ? text(json -> format("%04d-%02d-%02d", json, "year", "month", "day"))
+                        : Mapping.simple(Date.builder(), "a complete date", LogicalTypes::date);
             case "google.type.TimeOfDay: hours minutes seconds nanos" ->
-                Mapping.simple(Time.builder(), "a time of day", LogicalTypes::time);
+                isText || hasTextTimes
+                        ? text(json -> format("%02d:%02d:%02d.%09d", json, "hours", "minutes", "seconds", "nanos"))
+                        : Scalars.time(Time.builder(), "a time of day", LogicalTypes::time);
             case "google.type.Decimal: value" ->
-                Scalars.decimal(scale, precision, json -> Scalars.number(json.path("value")));
+                isText
+                        ? text(json -> json.path("value").asText())
+                        : Scalars.decimal(scale, precision, LogicalTypes::googleDecimal);
             case "confluent.type.Decimal: value precision scale" ->
-                Scalars.decimal(scale, precision, LogicalTypes::decimal);
+                isText
+                        ? text(json -> decimal(json).toString())
+                        : Scalars.decimal(scale, precision, LogicalTypes::decimal);
             // These hold any JSON, for which Connect has no type.
             case "google.protobuf.Struct: fields",
                     "google.protobuf.ListValue: values",
                     "google.protobuf.Value: null_value number_value string_value bool_value struct_value list_value" ->
-                Mapping.simple(SchemaBuilder.string(), "JSON", JsonNode::toString);
+                text(JsonNode::toString);
             default -> null;
         };
     }
 
-    private static java.util.Date timestamp(JsonNode json) {
-        long seconds = Scalars.number(json.path("seconds")).longValueExact();
-        return java.util.Date.from(Instant.ofEpochSecond(seconds, number(json, "nanos")));
+    private static Mapping text(Function<JsonNode, Object> conversion) {
+        return Mapping.simple(SchemaBuilder.string(), "a well-formed message", conversion);
+    }
+
+    private static String format(String pattern, JsonNode message, String... fields) {
+        return String.format(
+                Locale.ROOT,
+                pattern,
+                Arrays.stream(fields).map(field -> number(message, field)).toArray());
+    }
+
+    private static Instant timestamp(JsonNode json) {
+        return Instant.ofEpochSecond(Long.parseLong(json.path("seconds").asText()), number(json, "nanos"));
+    }
+
+    private static String timestampText(JsonNode json) {
+        try {
+            return timestamp(json).toString();
+        } catch (ArithmeticException | DateTimeException e) {
+            // Beyond the year 1,000,000,000, as when a producer puts nanoseconds into the seconds.
+            return json.toString();
+        }
     }
 
     private static java.util.Date date(JsonNode json) {
@@ -65,10 +99,16 @@ final class LogicalTypes {
         return java.util.Date.from(date.atStartOfDay().toInstant(ZoneOffset.UTC));
     }
 
-    private static java.util.Date time(JsonNode json) {
+    private static Instant time(JsonNode json) {
         LocalTime time = LocalTime.of(
                 number(json, "hours"), number(json, "minutes"), number(json, "seconds"), number(json, "nanos"));
-        return Time.toLogical(Time.SCHEMA, time.get(ChronoField.MILLI_OF_DAY));
+        return Instant.EPOCH.plusNanos(time.toNanoOfDay());
+    }
+
+    /** Google defines the empty text as 0. */
+    private static BigDecimal googleDecimal(JsonNode json) {
+        String text = json.path("value").asText();
+        return text.isEmpty() ? BigDecimal.ZERO : Scalars.parseNumber(text);
     }
 
     private static BigDecimal decimal(JsonNode json) {
@@ -77,6 +117,6 @@ final class LogicalTypes {
     }
 
     private static int number(JsonNode message, String field) {
-        return Scalars.number(message.path(field)).intValueExact();
+        return Integer.parseInt(message.path(field).asText());
     }
 }

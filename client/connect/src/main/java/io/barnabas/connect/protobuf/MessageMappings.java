@@ -2,18 +2,26 @@ package io.barnabas.connect.protobuf;
 
 import static io.barnabas.connect.converter.ConverterSettings.isTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.barnabas.connect.converter.Mapping;
-import io.barnabas.connect.converter.Mapping.Member;
+import io.barnabas.connect.converter.MappingOptions;
 import io.barnabas.connect.converter.Scalars;
+import io.barnabas.connect.converter.Structs;
+import io.barnabas.connect.converter.Structs.Member;
 import io.barnabas.schema.serde.ProtobufToJson;
 import io.barnabas.schema.serde.RecordFormatException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
 /** Makes the mapping for one Protobuf message. Its structs and fields have the names that Confluent's converter gives them. */
@@ -22,22 +30,28 @@ final class MessageMappings {
     private static final String WRAPPER = "google\\.protobuf\\.(Double|Float|U?Int(32|64)|Bool|String|Bytes)Value";
     /** This class calls itself for each level. */
     private static final int MAX_DEPTH = 200;
+    // The decoder puts numbers of 64 bits, and all keys of maps, in quotes.
+    private static final Mapping BOOLEAN = Scalars.BOOLEAN.from(json -> BooleanNode.valueOf(json.asBoolean()));
+    private static final Mapping INT32 = Scalars.INT32.from(MessageMappings::unquoted);
+    private static final Mapping INT64 = Scalars.INT64.from(MessageMappings::unquoted);
     /** Half of the values do not fit Connect's int64. */
-    private static final Mapping UNSIGNED_64 = Scalars.decimal("0", "20", Scalars::number);
+    private static final Mapping UNSIGNED_64 =
+            Scalars.decimal("0", "20", Scalars::number).from(MessageMappings::unquoted);
 
     private final Options options;
     private final Map<String, Map<String, String>> parameters;
     private final Map<Descriptor, Mapping> structs = new HashMap<>();
     private int depth;
 
-    /** The settings that shape the schemas. docs/schemas.md explains them. */
+    /** The settings that shape the schemas. docs/converters.md explains them. */
     record Options(
             boolean hasFullNames,
             boolean unwrapsFields,
             boolean unwrapsOutermost,
             boolean hasRequiredFields,
             boolean flattensOneofs,
-            boolean numbersOneofs) {
+            boolean numbersOneofs,
+            MappingOptions common) {
         static Options of(Map<String, ?> settings) {
             boolean unwrapsFields = isTrue(settings, "wrapper.for.nullables", false);
             return new Options(
@@ -46,7 +60,8 @@ final class MessageMappings {
                     isTrue(settings, "wrapper.for.raw.primitives", true),
                     isTrue(settings, "optional.for.nullables", false) || unwrapsFields,
                     isTrue(settings, "flatten.unions", false),
-                    isTrue(settings, "generate.index.for.unions", true));
+                    isTrue(settings, "generate.index.for.unions", true),
+                    MappingOptions.of(settings));
         }
     }
 
@@ -58,15 +73,24 @@ final class MessageMappings {
 
     /** The mapping for a whole key or value. */
     Mapping outermost(Descriptor message) {
-        return message(message, options.unwrapsOutermost(), Map.of());
+        return message(
+                message, options.unwrapsOutermost(), Map.of(), options.common().isText(MappingOptions.WHOLE));
     }
 
-    private Mapping message(Descriptor message, boolean unwraps, Map<String, String> declared) {
+    private Mapping message(Descriptor message, boolean unwraps, Map<String, String> declared, boolean isText) {
         if (unwraps && isWrapper(message)) {
-            return single(message.getFields().get(0)).from(wrapper -> wrapper.get("value"));
+            return single(message.getFields().get(0), isText).from(wrapper -> wrapper.get("value"));
         }
-        Mapping logical = LogicalTypes.find(message, declared);
-        return logical == null ? struct(message) : logical;
+        Mapping logical =
+                LogicalTypes.find(message, declared, isText, options.common().hasTextTimes());
+        if (logical != null) {
+            return logical;
+        }
+        return isText ? Scalars.TEXT : struct(message);
+    }
+
+    private static JsonNode unquoted(JsonNode number) {
+        return number.isTextual() ? new DecimalNode(new BigDecimal(number.textValue())) : number;
     }
 
     /** A schema can declare its own message of such a name, with other fields. */
@@ -90,9 +114,11 @@ final class MessageMappings {
                 .optional()
                 .name(options.hasFullNames() ? message.getFullName() : message.getName());
         List<Member> members = new ArrayList<>();
+        Set<String> declared =
+                message.getFields().stream().map(FieldDescriptor::getName).collect(Collectors.toSet());
         // A built schema cannot contain itself. A builder is a schema too, so it stands for the message in recursive
         // fields.
-        structs.put(message, new Mapping(struct, Mapping.toStruct(members)));
+        structs.put(message, new Mapping(struct, Structs.conversion(members, declared)));
         if (!options.flattensOneofs()) {
             message.getRealOneofs().forEach(oneof -> members.add(union(oneof)));
         }
@@ -102,7 +128,7 @@ final class MessageMappings {
             }
         }
         depth--;
-        structs.put(message, Mapping.struct(struct, members));
+        structs.put(message, Structs.of(struct, members, declared, options.common()));
         return structs.get(message);
     }
 
@@ -113,31 +139,36 @@ final class MessageMappings {
                 SchemaBuilder.struct().name(UNION + (options.hasFullNames() ? oneof.getFullName() : oneof.getName()));
         return new Member(
                 options.numbersOneofs() ? oneof.getName() + "_" + oneof.getIndex() : oneof.getName(),
-                Mapping.struct(struct, members),
+                Structs.ofPart(struct, members),
                 message -> members.stream().anyMatch(member -> message.has(member.name())) ? message : null);
     }
 
     private Member member(FieldDescriptor field) {
+        boolean isText = options.common().isText(field.getName());
         Mapping mapping;
         if (ProtobufToJson.isMap(field)) {
             Descriptor entry = field.getMessageType();
-            mapping = Mapping.map(single(entry.findFieldByNumber(1)).required(), single(entry.findFieldByNumber(2)));
+            mapping = Mapping.map(
+                    single(entry.findFieldByNumber(1), false).required(), single(entry.findFieldByNumber(2), isText));
         } else if (field.isRepeated()) {
-            mapping = Mapping.array(single(field));
+            mapping = Mapping.array(single(field, isText));
         } else {
             mapping = options.hasRequiredFields() && !field.hasPresence()
-                    ? single(field).required()
-                    : single(field);
+                    ? single(field, isText).required()
+                    : single(field, isText);
         }
         return new Member(field.getName(), mapping);
     }
 
     /** The mapping for one value of a field, which may be repeated. */
-    private Mapping single(FieldDescriptor field) {
+    private Mapping single(FieldDescriptor field, boolean isText) {
+        if (isText && field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+            return Scalars.TEXT;
+        }
         return switch (field.getType()) {
-            case BOOL -> Scalars.BOOLEAN;
-            case INT32, SINT32, SFIXED32 -> Scalars.INT32;
-            case UINT32, FIXED32, INT64, SINT64, SFIXED64 -> Scalars.INT64;
+            case BOOL -> BOOLEAN;
+            case INT32, SINT32, SFIXED32 -> INT32;
+            case UINT32, FIXED32, INT64, SINT64, SFIXED64 -> INT64;
             case UINT64, FIXED64 -> UNSIGNED_64;
             case FLOAT -> Scalars.FLOAT32;
             case DOUBLE -> Scalars.FLOAT64;
@@ -147,7 +178,8 @@ final class MessageMappings {
                 message(
                         field.getMessageType(),
                         options.unwrapsFields(),
-                        parameters.getOrDefault(field.getFullName(), Map.of()));
+                        parameters.getOrDefault(field.getFullName(), Map.of()),
+                        isText);
         };
     }
 }

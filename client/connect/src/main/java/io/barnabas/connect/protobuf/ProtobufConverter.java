@@ -3,6 +3,7 @@ package io.barnabas.connect.protobuf;
 import com.google.protobuf.Descriptors.Descriptor;
 import io.barnabas.connect.converter.ConverterSettings;
 import io.barnabas.connect.converter.Mapping;
+import io.barnabas.connect.converter.Reading;
 import io.barnabas.connect.converter.RegistryConverter;
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.SchemaId;
@@ -50,13 +51,13 @@ public final class ProtobufConverter extends RegistryConverter {
     }
 
     @Override
-    protected SchemaAndValue decode(String topic, byte[] data) {
+    protected SchemaAndValue decode(String topic, byte[] data, Reading reading) {
         SchemaId id = SchemaPrefix.schemaId(data);
         // Only Protobuf has message indexes. In another format they would seem to be damaged, which hides the reason.
         throwIfOtherFormat(id, schemaOf(topic, id));
         BinaryInput input = new BinaryInput(data, SchemaPrefix.size(data));
         Reader reader = reader(new Key(topic, id, MessageIndexes.read(input)));
-        return reader.mapping().convert(ProtobufToJson.asDeclared(reader.message(), input), data);
+        return reader.mapping().convert(ProtobufToJson.asDeclared(reader.message(), input), reading);
     }
 
     private Reader reader(Key key) {

@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -580,6 +581,22 @@ class AvroConverterTest {
         byte[] number300 = {(byte) 0xd8, 4};
 
         assertThrows(DataException.class, () -> readField("{'type':'int','connect.type':'int8'}", number300));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'string' | 02ff | in the field a: A string is not in UTF-8",
+                "{'type':'map','values':'int'} | 040002000400 | in the field a: A map has a key twice",
+                "{'type':'int','logicalType':'time-millis'} | 01 | in the field a: Time values"
+            })
+    void shouldNameTheFieldThatConnectCannotHold(String type, String hex, String expected) {
+        DataException refused = assertThrows(
+                DataException.class, () -> readField(type, HexFormat.of().parseHex(hex)));
+
+        assertTrue(refused.getMessage().contains(expected), refused::getMessage);
     }
 
     @Test

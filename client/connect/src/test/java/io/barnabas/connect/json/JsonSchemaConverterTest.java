@@ -9,8 +9,8 @@ import io.barnabas.connect.avro.MemoryRegistry;
 import io.barnabas.schema.SchemaType;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class JsonSchemaConverterTest {
+    private final Map<String, String> settings = new HashMap<>();
     private MemoryRegistry registry;
     private Converter converter = new JsonSchemaConverter();
 
@@ -43,7 +44,8 @@ class JsonSchemaConverterTest {
 
     private SchemaAndValue read(String schema, String json) {
         registry.schemas.add(schema.replace('\'', '"').replace("~", "org.apache.kafka.connect.data."));
-        converter.configure(Map.of("schema.registry.url", registry.url()), false);
+        settings.put("schema.registry.url", registry.url());
+        converter.configure(settings, false);
         return converter.toConnectData(
                 "t", SchemaPrefix.prepend(1, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
     }
@@ -64,8 +66,10 @@ class JsonSchemaConverterTest {
             {'type':'integer','default':3} | | INT64 | 3
             {'type':'integer','default':'none'} | | INT64 | null
             {'type':['integer','null'],'default':3} | null | INT64 | null
-            {'type':'number'} | 12345678901234567.89 | Decimal | 12345678901234567.890000000000000000
-            {'type':'number'} | 0.0012345678901234567 | Decimal | 0.0012345678901234567
+            {'type':'number'} | 0.0033333333333333335 | FLOAT64 | 0.0033333333333333335
+            {'type':'number'} | 0.10000000000000001 | FLOAT64 | 0.1
+            {'type':'number'} | 5.684341886080802e-14 | FLOAT64 | 5.6843418860808015E-14
+            {'type':'number','connect.type':'float64'} | 'NaN' | FLOAT64 | NaN
             {'type':'number','multipleOf':0.01} | 12.5 | Decimal | 12.50
             {'type':'number','connect.type':'float64'} | 0.1 | FLOAT64 | 0.1
             {'type':'number','title':'~Decimal','connect.parameters':{'scale':'2'}} | 'ZA==' | Decimal | 1.00
@@ -74,6 +78,10 @@ class JsonSchemaConverterTest {
             {'type':'integer','title':'io.debezium.time.MicroTime'} | 5 | MicroTime | 5
             {'type':'string','format':'date-time'} | '1970-01-01T01:00:00.25+01:00' | Timestamp | 250 ms
             {'type':'string','format':'date-time'} | '1970-01-01 00:00:01' | Timestamp | 1000 ms
+            {'type':'string','format':'date-time'} | '1970-01-01T00:00:01.000+0000' | Timestamp | 1000 ms
+            {'type':'string','format':'date-time'} | '1970-01-01t00:00:01z' | Timestamp | 1000 ms
+            {'type':'string','format':'date-time'} | '1970-01-01 00:00:01 UTC' | Timestamp | 1000 ms
+            {'type':'string','format':'date-time'} | '1970-01-01T01:01+01:00[Europe/Paris]' | Timestamp | 60000 ms
             {'type':'string','format':'date'} | '1970-01-02' | Date | 86400000 ms
             {'anyOf':[{'type':'string','format':'date'},{'type':'string'}]} | 'never' | STRING | never
             {'enum':[1,2,null]} | 2 | INT64 | 2
@@ -118,6 +126,15 @@ class JsonSchemaConverterTest {
             {'type':'integer'} | 9223372036854775808 | in the field f, expected a whole number of 64 bits
             {'type':'integer'} | 1.5 | in the field f, expected a whole number of 64 bits
             {'type':'number','connect.type':'float32'} | 1e39 | in the field f, expected a number
+            {'anyOf':[{'type':'integer'},{'$ref':'#/properties/f/$defs/a'}],'$defs':{'a':{}}} | '007' | add "f" to value.converter.fields.as.text
+            {'type':'number'} | '1e999' | in the field f, expected a number
+            {'type':'number'} | 12345678901234567.89 | in the field f, expected a number that float64 holds without rounding
+            {'type':'number'} | 9007199254740993 | in the field f, expected a number that float64 holds without rounding
+            {'type':'string','format':'date-time'} | '2026-01-31 08:15:00 CST' | in the field f, expected a time
+            {'type':'integer','title':'~Time'} | -1 | in the field f, expected milliseconds
+            {'type':'array','connect.type':'map','items':{}} | [{'key':1},{'key':1}] | expected a map that has each key once
+            {'type':'object'} | {'a':1,'a':2} | Duplicate field 'a'
+            {'type':'boolean'} | 'true' | in the field f, expected true or false
             {'type':'boolean'} | 1 | in the field f, expected true or false
             {'type':'number','multipleOf':0.01} | 1.005 | in the field f, expected a decimal with up to 2 digits
             {'type':'number','title':'~Decimal'} | 'ZA==' | in the field f, expected a decimal
@@ -133,8 +150,24 @@ class JsonSchemaConverterTest {
 
     @Test
     void shouldReadAnObjectWithoutDeclaredPropertiesAsAMap() {
-        assertEquals(
-                new SchemaAndValue(null, Map.of("a", new BigDecimal("0.1"))), read("{'type':'object'}", "{'a':0.1}"));
+        assertEquals(new SchemaAndValue(null, Map.of("a", 0.1)), read("{'type':'object'}", "{'a':0.1}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            decimal.for.numbers | true | {'type':'number'} | 12345678901234567.89 | Struct{f=12345678901234567.890000000000000000}
+            fields.as.text | e, f | {'type':'integer'} | 10000000000000000000 | Struct{f=10000000000000000000}
+            times.as.text | true | {'type':'string','format':'date-time'} | '2026-01-31T08:15:00.000001Z' | Struct{f=2026-01-31T08:15:00.000001Z}
+            undeclared.field | f | {'properties':{'a':{}}} | {'b':1.10} | Struct{f=Struct{f={"b":1.10}}}
+            """)
+    void shouldKeepMoreOnRequest(String setting, String value, String field, String json, String expected) {
+        settings.put(setting, value);
+
+        assertEquals(expected, readField(field, json).toString());
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.barnabas.schema.protobuf.ProtobufSchema;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
@@ -106,6 +107,7 @@ class ProtobufConverterTest {
             confluent.type.Decimal f = 1 SCALE_2 | f { value: 'd' scale: 1 } | Decimal | 10.00
             confluent.type.Decimal f = 1 | f { value: 'd' scale: 2 } | Decimal | 1.000000000000000000
             google.type.Decimal f = 1 SCALE_2 | f { value: '12345678901234567.89' } | Decimal | 12345678901234567.89
+            google.type.Decimal f = 1 SCALE_2 | f { } | Decimal | 0.00
             google.protobuf.Struct f = 1 | f { fields { key: 'a' value { null_value: 0 } } } | STRING | {"a":null}
             """)
     void shouldReadEachType(String field, String text, String type, String value) throws Exception {
@@ -131,7 +133,8 @@ class ProtobufConverterTest {
             textBlock =
                     """
             confluent.type.Decimal f = 1 SCALE_2 | f { value: 'e' scale: 3 } | a decimal with up to 2 digits after the point
-            confluent.type.Decimal f = 1 | f { value: 'e' scale: -999999999 } | a decimal with up to 1000 digits after the point
+            confluent.type.Decimal f = 1 | f { value: 'e' scale: -999999999 } | a decimal with up to 18 digits after the point
+            confluent.type.Decimal f = 1 | f { value: 'e' scale: 19 } | a decimal with up to 18 digits after the point
             google.type.Date f = 1 | f { month: 1 day: 2 } | a complete date
             google.protobuf.Timestamp f = 1 | f { seconds: 9223372036854775807 } | a timestamp
             """)
@@ -139,7 +142,8 @@ class ProtobufConverterTest {
         byte[] record = record(field, text);
 
         assertEquals(
-                "The value of a record of topic t cannot be decoded: in the field f, expected " + expected,
+                "The value of a record of topic t cannot be decoded: in the field f, expected " + expected
+                        + ". To get it unchanged as a string, add \"f\" to value.converter.fields.as.text",
                 assertThrows(DataException.class, () -> converter().toConnectData("t", record))
                         .getMessage());
     }
@@ -163,6 +167,18 @@ class ProtobufConverterTest {
 
         assertEquals(
                 expected, converter(setting).toConnectData("t", record).value().toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"string, 000a01ff, not in UTF-8", "int32, 00088080808010, too large for its type"})
+    void shouldRefuseBytesThatItWouldHaveToChange(String type, String hex, String expected) throws Exception {
+        record(type + " f = 1");
+        byte[] record = SchemaPrefix.prepend(1, HexFormat.of().parseHex(hex));
+
+        DataException refused =
+                assertThrows(DataException.class, () -> converter().toConnectData("t", record));
+
+        assertTrue(refused.getMessage().contains(expected), refused::getMessage);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.barnabas.schema.serde;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,6 +28,7 @@ public final class BinaryInput {
         Long deadlineNs;
 
         boolean hasDroppedData;
+        boolean isExact;
     }
 
     private final ByteBuffer data;
@@ -47,6 +49,12 @@ public final class BinaryInput {
     BinaryInput limit(long maxChars, long maxMs) {
         limits.chars = maxChars;
         limits.deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(maxMs);
+        return this;
+    }
+
+    /** From now on, refuses what it would otherwise change: text that is not UTF-8, and numbers beyond the range of their type. */
+    public BinaryInput exact() {
+        limits.isExact = true;
         return this;
     }
 
@@ -113,6 +121,9 @@ public final class BinaryInput {
     long readVarint(long min, long max) {
         long value = readVarint();
         if (value < min || value > max) {
+            if (limits.isExact) {
+                throw new RecordFormatException("A number is too large for its type");
+            }
             markDroppedData();
         }
         return value;
@@ -164,7 +175,14 @@ public final class BinaryInput {
     }
 
     public String readText(long length) {
-        return new String(readBytes(length), StandardCharsets.UTF_8);
+        byte[] bytes = readBytes(length);
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        if (limits.isExact
+                && text.indexOf('\uFFFD') >= 0
+                && !Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))) {
+            throw new RecordFormatException("A string is not in UTF-8");
+        }
+        return text;
     }
 
     /** The next bytes as an input of their own, under the same limits. */

@@ -40,12 +40,12 @@ public final class ProtobufToJson {
 
     /**
      * The fields under the names that the schema declares, also those of well-known types such as {@code Timestamp}. Only the types that
-     * hold any JSON, such as {@code Struct}, are that JSON.
+     * hold any JSON, such as {@code Struct}, are that JSON. A field that the schema lacks is an array of its raw values, under its number.
      *
      * @throws RecordFormatException if the input is not such a message
      */
     public static JsonNode asDeclared(Descriptor message, BinaryInput input) {
-        return new ProtobufToJson(Form.DECLARED).message(message, message, input);
+        return new ProtobufToJson(Form.DECLARED).message(message, message, input.exact());
     }
 
     /** The text for the console, with the forms of {@link PlainProtobuf}, and with numbers of 64 bits as numbers. */
@@ -101,7 +101,11 @@ public final class ProtobufToJson {
             FieldDescriptor field = message.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
             if (field == null) {
                 input.markDroppedData();
-                skip(tag, input);
+                JsonNode value = unknown(tag, input);
+                if (form == Form.DECLARED && !ANY_JSON.contains(message.getFullName())) {
+                    object.withArrayProperty(Integer.toString(WireFormat.getTagFieldNumber(tag)))
+                            .add(value);
+                }
             } else {
                 OneofDescriptor oneof = field.getRealContainingOneof();
                 FieldDescriptor earlier = oneof == null ? null : chosen.put(oneof, field);
@@ -231,16 +235,16 @@ public final class ProtobufToJson {
         }
     }
 
-    private void skip(int tag, BinaryInput input) {
+    private JsonNode unknown(int tag, BinaryInput input) {
         int wireType = WireFormat.getTagWireType(tag);
-        switch (wireType) {
-            case WireFormat.WIRETYPE_VARINT -> input.readVarint();
-            case WireFormat.WIRETYPE_FIXED64 -> input.readFixed64();
-            case WireFormat.WIRETYPE_LENGTH_DELIMITED -> input.slice(input.readVarint());
-            case WireFormat.WIRETYPE_FIXED32 -> input.readFixed32();
+        return switch (wireType) {
+            case WireFormat.WIRETYPE_VARINT -> JSON.numberNode(input.readVarint());
+            case WireFormat.WIRETYPE_FIXED64 -> JSON.numberNode(input.readFixed64());
+            case WireFormat.WIRETYPE_LENGTH_DELIMITED -> JSON.binaryNode(input.readBytes(input.readVarint()));
+            case WireFormat.WIRETYPE_FIXED32 -> JSON.numberNode(input.readFixed32());
             case WireFormat.WIRETYPE_START_GROUP ->
                 fields(Empty.getDescriptor(), Empty.getDescriptor(), input, WireFormat.getTagFieldNumber(tag));
             default -> throw new RecordFormatException("The record has the unsupported encoding " + wireType);
-        }
+        };
     }
 }

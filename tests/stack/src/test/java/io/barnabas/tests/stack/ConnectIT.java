@@ -37,7 +37,7 @@ class ConnectIT {
     private static final ObjectMapper EXACT_JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     private static final String ORDER_ROW =
-            "9007199254740993|Ada|12345678901234567.00|0.190000000000000000|2026-01-31 08:15:00.25|visa||0|b";
+            "9007199254740993|Ada|12345678901234567.00|%s|2026-01-31 08:15:00.25|visa||0|b";
     private static final String ORDER_DOCUMENT =
             """
             {"id": 9007199254740993, "customer": {"name": "Ada"}, "total": 12345678901234567.00, "rate": 0.19,
@@ -218,7 +218,8 @@ class ConnectIT {
                         LIMIT,
                         () -> postgres.query(query).size() == 2,
                         stack::logs);
-                assertEquals(List.of("2||||||||", ORDER_ROW), postgres.query(query));
+                String rate = format.equals("json") ? "0.19" : "0.190000000000000000";
+                assertEquals(List.of("2||||||||", ORDER_ROW.formatted(rate)), postgres.query(query));
                 Await.until(
                         "the index has the order",
                         LIMIT,
