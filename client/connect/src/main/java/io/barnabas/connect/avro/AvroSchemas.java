@@ -47,7 +47,8 @@ final class AvroSchemas {
         } catch (AvroRuntimeException e) {
             throw new DataException(
                     "The schema " + schema.name() + " cannot be written in Avro: " + e.getMessage()
-                            + ". If a name is not allowed, set scrub.invalid.names=true for the converter",
+                            + ". If a name is not allowed, set scrub.invalid.names=true for the converter. If a union has"
+                            + " strings and enums, set enhanced.avro.schema.support=true",
                     e);
         }
     }

@@ -44,26 +44,28 @@ final class AvroWriter {
 
     private void writeUnion(Schema schema, org.apache.avro.Schema avro, Struct value) throws IOException {
         Integer nullIndex = avro.getIndexNamed("null");
-        if (value == null) {
+        if (value == null && nullIndex != null) {
             output.writeIndex(nullIndex);
             return;
         }
-        for (Field field : schema.fields()) {
-            Object member = value.getWithoutDefault(field.name());
-            if (member != null) {
-                int index = field.index() + (nullIndex != null && nullIndex == 0 ? 1 : 0);
-                output.writeIndex(index);
-                writePresent(field.schema(), avro.getTypes().get(index), member);
-                return;
-            }
+        List<Field> chosen = schema.fields().stream()
+                .filter(field -> value != null && value.getWithoutDefault(field.name()) != null)
+                .toList();
+        if (chosen.size() != 1) {
+            throw new DataException("A union must have one value, but has " + chosen.size());
         }
-        throw new DataException("A union has no value");
+        Field field = chosen.get(0);
+        int index = field.index() + (nullIndex != null && nullIndex == 0 ? 1 : 0);
+        output.writeIndex(index);
+        writePresent(field.schema(), avro.getTypes().get(index), value.get(field.name()));
     }
 
     private void writePresent(Schema schema, org.apache.avro.Schema avro, Object value) throws IOException {
         Object raw = LogicalValues.toRaw(schema, value);
         switch (schema.type()) {
-            case INT8, INT16, INT32 -> output.writeInt(((Number) raw).intValue());
+            case INT8, INT16, INT32 ->
+                output.writeInt(
+                        raw instanceof Byte || raw instanceof Short ? ((Number) raw).intValue() : (Integer) raw);
             case INT64 -> output.writeLong((Long) raw);
             case FLOAT32 -> output.writeFloat((Float) raw);
             case FLOAT64 -> output.writeDouble((Double) raw);
@@ -72,7 +74,7 @@ final class AvroWriter {
                 if (avro.getType() == Type.ENUM) {
                     output.writeEnum(avro.getEnumOrdinal((String) raw));
                 } else {
-                    output.writeString((String) raw);
+                    writeText((String) raw);
                 }
             }
             case BYTES -> {
@@ -84,14 +86,31 @@ final class AvroWriter {
             }
             case ARRAY -> writeItems(schema, avro, (List<?>) raw);
             case MAP -> writeEntries(schema, avro, (Map<?, ?>) raw);
-            case STRUCT -> {
-                Struct struct = (Struct) raw;
-                for (Field field : schema.fields()) {
-                    Object member = keepsNulls ? struct.getWithoutDefault(field.name()) : struct.get(field.name());
-                    write(field.schema(), avro.getFields().get(field.index()).schema(), member);
-                }
+            case STRUCT -> writeFields(schema, avro, (Struct) raw);
+        }
+    }
+
+    private void writeFields(Schema schema, org.apache.avro.Schema avro, Struct struct) throws IOException {
+        for (Field field : schema.fields()) {
+            Object member = keepsNulls ? struct.getWithoutDefault(field.name()) : struct.get(field.name());
+            try {
+                write(field.schema(), avro.getFields().get(field.index()).schema(), member);
+            } catch (DataException e) {
+                throw new DataException("In the field " + field.name() + ": " + e.getMessage(), e);
             }
         }
+    }
+
+    /** Java would write a question mark for half of a surrogate pair. */
+    private void writeText(String text) throws IOException {
+        for (int i = 0; i < text.length(); ) {
+            int character = text.codePointAt(i);
+            if (character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE) {
+                throw new DataException("A string has half of a surrogate pair, which UTF-8 cannot represent");
+            }
+            i += Character.charCount(character);
+        }
+        output.writeString(text);
     }
 
     private void writeFixed(byte[] bytes, int size, boolean isDecimal) throws IOException {
@@ -133,7 +152,7 @@ final class AvroWriter {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             output.startItem();
             if (isMap) {
-                output.writeString((String) entry.getKey());
+                writeText((String) entry.getKey());
                 write(schema.valueSchema(), avro.getValueType(), entry.getValue());
             } else {
                 List<org.apache.avro.Schema.Field> fields =

@@ -40,7 +40,7 @@ final class ConnectSchemas {
     /** @param version the version in the registry, or null. It counts if the schema has none of its own */
     static Schema convert(org.apache.avro.Schema avro, Integer version, ConverterOptions options) {
         ConnectSchemas schemas = new ConnectSchemas(options);
-        SchemaBuilder builder = schemas.builder(avro, null);
+        SchemaBuilder builder = schemas.builder(avro, null, avro.isNullable());
         if (version != null && builder.version() == null && single(avro) == avro) {
             builder.version(version);
         }
@@ -49,7 +49,7 @@ final class ConnectSchemas {
 
     /** @param field the field that has this type, or null */
     private Schema convert(org.apache.avro.Schema avro, org.apache.avro.Schema.Field field) {
-        return finish(builder(avro, field), avro);
+        return finish(builder(avro, field, avro.isNullable()), avro);
     }
 
     /**
@@ -74,18 +74,21 @@ final class ConnectSchemas {
         return avro.isUnion() && members(avro).size() == 1 ? members(avro).get(0) : avro;
     }
 
-    private SchemaBuilder builder(org.apache.avro.Schema avro, org.apache.avro.Schema.Field field) {
+    private SchemaBuilder builder(org.apache.avro.Schema avro, org.apache.avro.Schema.Field field, boolean isOptional) {
         org.apache.avro.Schema type = single(avro);
         SchemaBuilder builder = logical(type);
         if (builder == null) {
             builder = plain(type);
         }
-        if (avro.isNullable()) {
+        if (isOptional) {
             builder.optional();
         }
         addProperties(builder, type);
-        // The default of a nullable field is left out: Connect would return it in place of each null.
-        addDefault(builder, type, type == avro ? field : null);
+        // Connect returns a default in place of each null. So the default of a nullable field is always left out, and
+        // that of its type unless the user asks for it.
+        if (!isOptional || !options.keepsNulls()) {
+            addDefault(builder, type, type == avro ? field : null);
+        }
         return builder;
     }
 
@@ -148,7 +151,7 @@ final class ConnectSchemas {
             boolean isAmbiguous = union.field(type.getName()) != null;
             union.field(
                     options.isEnhanced() || isAmbiguous ? type.getFullName() : type.getName(),
-                    finish(builder(type, null).optional(), type));
+                    finish(builder(type, null, true), type));
         }
         return union;
     }

@@ -68,8 +68,8 @@ class AvroConverterTest {
     }
 
     private void assertSurvives(Schema schema, Object value) {
-        byte[] data = converter("ignore.default.for.nullables", "true").fromConnectData("t", schema, value);
-        SchemaAndValue back = converter().toConnectData("t", data);
+        byte[] data = converter().fromConnectData("t", schema, value);
+        SchemaAndValue back = converter("ignore.default.for.nullables", "false").toConnectData("t", data);
 
         assertEquals(schema, back.schema());
         assertEquals(value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value, back.value());
@@ -309,13 +309,31 @@ class AvroConverterTest {
     }
 
     @Test
-    void shouldWriteTheDefaultInPlaceOfANull() {
+    void shouldReplaceANullWithTheDefaultOnlyOnRequest() {
         Schema schema = SchemaBuilder.struct()
                 .field("a", SchemaBuilder.int32().optional().defaultValue(1).build())
                 .build();
 
-        assertArrayEquals(
-                new byte[] {0, 0, 0, 0, 1, 0, 2}, converter().fromConnectData("t", schema, new Struct(schema)));
+        AvroConverter replacing = converter("ignore.default.for.nullables", "false");
+
+        byte[] kept = converter().fromConnectData("t", schema, new Struct(schema));
+
+        assertNull(((Struct) converter().toConnectData("t", kept).value()).get("a"));
+        assertArrayEquals(new byte[] {0, 0, 0, 0, 1, 0, 2}, replacing.fromConnectData("t", schema, new Struct(schema)));
+    }
+
+    @Test
+    void shouldNotWriteAValueThatItWouldHaveToChange() {
+        Schema union = SchemaBuilder.struct()
+                .name(Properties.UNION)
+                .field("int", Schema.OPTIONAL_INT32_SCHEMA)
+                .field("string", Schema.OPTIONAL_STRING_SCHEMA)
+                .build();
+        Struct both = new Struct(union).put("int", 1).put("string", "x");
+
+        assertThrows(DataException.class, () -> converter().fromConnectData("t", union, both));
+        assertThrows(DataException.class, () -> converter().fromConnectData("t", Schema.STRING_SCHEMA, "\ud83d"));
+        assertThrows(DataException.class, () -> converter().fromConnectData("t", Schema.INT32_SCHEMA, 1L << 32));
     }
 
     @Test
@@ -573,7 +591,8 @@ class AvroConverterTest {
                 "'long','connect.default':1.5"
             })
     void shouldNotReplaceANullWithADefaultThatNobodyMeant(String type) {
-        assertNull(readField("['null',{'type':" + type + "}]", new byte[] {0}));
+        assertNull(
+                readField("['null',{'type':" + type + "}]", new byte[] {0}, "ignore.default.for.nullables", "false"));
     }
 
     @Test
