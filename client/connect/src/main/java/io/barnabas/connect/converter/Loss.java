@@ -1,6 +1,8 @@
 package io.barnabas.connect.converter;
 
-/** The parts of a record that have no place in Connect's types. The record passes without them, and the log counts it. */
+/**
+ * The parts of a record that have no place in Connect's types. The record passes without them, and the log counts it.
+ */
 public enum Loss {
     UNDECLARED("fields that their schema does not declare", MappingOptions.UNDECLARED_FIELD + "=NAME"),
     BELOW_MILLISECOND("digits below a millisecond", MappingOptions.TIMES_AS_TEXT + "=true"),

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Counts the records of each topic that have lost a part. It warns of the first at once, and then of the total after a delay. */
+/**
+ * Counts the records of each topic that have lost a part. It warns of the first at once, and then of the total after a
+ * delay.
+ */
 final class LossLogger {
     private static final int MAX_PLACE_CHARS = 200;
 

@@ -13,7 +13,10 @@ import java.util.function.Function;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
-/** The mappings of simple types. Each refuses a value that it would have to change, such as the string "007" for a number. */
+/**
+ * The mappings of simple types. Each refuses a value that it would have to change, such as the string "007" for a
+ * number.
+ */
 public final class Scalars {
     public static final Mapping INT8 =
             Mapping.simple(SchemaBuilder.int8(), "a whole number of 8 bits", json -> number(json)
@@ -117,7 +120,9 @@ public final class Scalars {
         return value;
     }
 
-    /** Whether the value has no decimal digits that could be lost: it comes from Protobuf, is -0.0, or is not finite. */
+    /**
+     * Whether the value has no decimal digits that could be lost: it comes from Protobuf, is -0.0, or is not finite.
+     */
     private static boolean isBinary(JsonNode json) {
         return json.isFloat() || json.isDouble();
     }
@@ -125,8 +130,8 @@ public final class Scalars {
     /**
      * Whether a binary value gives a number back when it is printed with as many digits.
      *
-     * @param usualForms what common printers make of the value. Their last digit is not always the nearest: the shortest form of
-     *     2^-44 ends with 2 instead of 1, and Java before version 19 has more such cases
+     * @param usualForms what common printers make of the value. Their last digit is not always the nearest: the
+     *     shortest form of 2^-44 ends with 2 instead of 1, and Java before version 19 has more such cases
      */
     private static boolean isPrinted(BigDecimal number, double value, String... usualForms) {
         for (String form : usualForms) {

@@ -60,7 +60,10 @@ final class BulkWriter {
         }
     }
 
-    /** If the server refuses the request as a whole, its halves are sent, until the action that is too large or invalid is alone. */
+    /**
+     * If the server refuses the request as a whole, its halves are sent, until the action that is too large or invalid
+     * is alone.
+     */
     private void send(List<BulkAction> actions) throws UnavailableException {
         List<byte[]> body = actions.stream()
                 .flatMap(action -> Stream.of(action.command(), action.source()))

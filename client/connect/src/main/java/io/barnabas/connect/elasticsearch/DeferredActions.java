@@ -14,13 +14,14 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Holds the actions that the server has refused because the version of their document is higher than their offset.
  *
- * <p>Connect does not tell a task why that is so, and timestamps do not either, because producers choose them. Waiting does:
+ * <p>Connect does not tell a task why that is so, and timestamps do not either, because producers choose them. Waiting
+ * does:
  *
  * <ul>
  *   <li>If the record is a repetition after a restart, the newer record of its key follows soon, and takes its place.
  *   <li>If another task has taken over the partition, Connect closes the partition in this task.
- *   <li>Otherwise the record is the newest of its key: its topic was created again, or the key has moved to another partition.
- *       Then it is sent with the version after the stored one.
+ *   <li>Otherwise the record is the newest of its key: its topic was created again, or the key has moved to another
+ *       partition. Then it is sent with the version after the stored one.
  * </ul>
  *
  * <p>A repetition whose successor takes too long is sent too. The successor then replaces it in the same way.
@@ -42,7 +43,10 @@ final class DeferredActions {
         this.nanoTime = nanoTime;
     }
 
-    /** The action takes the place and the time of an earlier one, so that a key that changes all the time is written too. */
+    /**
+     * The action takes the place and the time of an earlier one, so that a key that changes all the time is written
+     * too.
+     */
     void add(BulkAction refused, long storedVersion) {
         forget(refused);
         BulkAction action = new BulkAction(

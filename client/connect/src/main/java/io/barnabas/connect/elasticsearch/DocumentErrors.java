@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 /**
  * Recognises errors that a document causes. An unknown error does not count, so that no valid record is skipped.
  *
- * <p>Neither the status 400 nor the type of the error is enough. A server also answers with {@code illegal_argument_exception} if a
- * shard is full, and with {@code mapper_parsing_exception} if the template for a new index is wrong.
+ * <p>Neither the status 400 nor the type of the error is enough. A server also answers with {@code
+ * illegal_argument_exception} if a shard is full, and with {@code mapper_parsing_exception} if the template for a new
+ * index is wrong.
  */
 final class DocumentErrors {
     /** Other types can have the same texts. For example, a pipeline can fail with any text. */

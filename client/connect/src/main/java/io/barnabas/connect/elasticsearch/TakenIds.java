@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Decides about records whose position is already the id of a document. Such a record is a repetition, or its topic was created
- * again. In the second case it needs another id, because the stored document is that of another record.
+ * Decides about records whose position is already the id of a document. Such a record is a repetition, or its topic was
+ * created again. In the second case it needs another id, because the stored document is that of another record.
  */
 final class TakenIds {
     private TakenIds() {}
 
     /**
-     * The actions that store the records which differ from their documents. If the server does not show a document, its record counts
-     * as different, because a duplicate does less harm than a loss.
+     * The actions that store the records which differ from their documents. If the server does not show a document, its
+     * record counts as different, because a duplicate does less harm than a loss.
      *
      * @param actions refused actions for one index
      */

@@ -43,8 +43,8 @@ import org.apache.kafka.connect.data.Timestamp;
  * Connect has no type, such as a recursive one, is its JSON text. So is a property that only {@code then} or {@code else} declares, because
  * it may have any type when that branch does not apply.
  *
- * <p>A schema can allow more than the type that it gets here, for example through a reference to an empty schema. The mappings refuse
- * such a value, and never convert it.
+ * <p>A schema can allow more than the type that it gets here, for example through a reference to an empty schema. The
+ * mappings refuse such a value, and never convert it.
  */
 final class JsonMappings {
     /** A few references can stand for billions of parts. */

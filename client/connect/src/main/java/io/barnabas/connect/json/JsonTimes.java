@@ -23,9 +23,9 @@ final class JsonTimes {
                     LocalDate.parse(json.asText()).atStartOfDay().toInstant(ZoneOffset.UTC)));
 
     /**
-     * The forms of RFC 3339 and ISO 8601, and those that Java, Go, Python, Ruby and PostgreSQL print. The JDK's formatters would refuse
-     * some valid ones: more than nine digits after the point, and offsets of more than 18 hours. The name of a zone counts only as a
-     * comment on an offset, because names such as CST are ambiguous.
+     * The forms of RFC 3339 and ISO 8601, and those that Java, Go, Python, Ruby and PostgreSQL print. The JDK's
+     * formatters would refuse some valid ones: more than nine digits after the point, and offsets of more than 18
+     * hours. The name of a zone counts only as a comment on an offset, because names such as CST are ambiguous.
      */
     private static final Pattern TIME = Pattern.compile(
             """

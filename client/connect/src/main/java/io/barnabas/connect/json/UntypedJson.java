@@ -12,7 +12,9 @@ import java.util.Map;
 final class UntypedJson {
     private UntypedJson() {}
 
-    /** Numbers are of Connect's plain types, because transformations and converters refuse a decimal without a schema. */
+    /**
+     * Numbers are of Connect's plain types, because transformations and converters refuse a decimal without a schema.
+     */
     static Object read(JsonNode json, JsonOptions options, Reading reading) {
         return switch (json.getNodeType()) {
             case OBJECT -> object(json, options, reading);

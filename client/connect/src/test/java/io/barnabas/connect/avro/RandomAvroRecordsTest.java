@@ -34,8 +34,9 @@ import org.apache.kafka.connect.errors.DataException;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each record that Avro's own library writes for a random schema arrives equal in a sink. When a source passes that value on, Avro's
- * library reads an equal record. Only one thing may be refused: writing a union whose members get the same type in Avro.
+ * Each record that Avro's own library writes for a random schema arrives equal in a sink. When a source passes that
+ * value on, Avro's library reads an equal record. Only one thing may be refused: writing a union whose members get the
+ * same type in Avro.
  */
 class RandomAvroRecordsTest {
     private static final List<String> SIMPLE_TYPES = List.of(

@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
-/** The values of the converters' property-based tests, with many at the edges of their types. {@code -Dseed=N} gives others. */
+/**
+ * The values of the converters' property-based tests, with many at the edges of their types. {@code -Dseed=N} gives
+ * others.
+ */
 public final class RandomValues {
     private static final long SEED = Long.getLong("seed", 1);
     /** Most look like values of another type. */

@@ -47,8 +47,8 @@ import org.apache.kafka.connect.data.Struct;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each valid record of a random schema arrives equal, or is refused for a reason that {@link #unfit} lists. Then it must arrive with
- * the setting that the error names. Each part that is left out must be counted.
+ * Each valid record of a random schema arrives equal, or is refused for a reason that {@link #unfit} lists. Then it
+ * must arrive with the setting that the error names. Each part that is left out must be counted.
  */
 class RandomJsonRecordsTest {
     private static final String UNDECLARED = "rest";

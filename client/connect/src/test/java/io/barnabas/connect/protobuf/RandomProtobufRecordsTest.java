@@ -41,8 +41,9 @@ import org.apache.kafka.connect.data.Struct;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each record that Protobuf's own library writes for a random schema arrives equal, or is refused for a reason that {@link #unfit}
- * lists. Then it must arrive with the setting that the error names. Each part that is left out must be counted.
+ * Each record that Protobuf's own library writes for a random schema arrives equal, or is refused for a reason that
+ * {@link #unfit} lists. Then it must arrive with the setting that the error names. Each part that is left out must be
+ * counted.
  */
 class RandomProtobufRecordsTest {
     private static final String IMPORTS =

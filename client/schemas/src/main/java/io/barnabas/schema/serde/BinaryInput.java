@@ -52,7 +52,10 @@ public final class BinaryInput {
         return this;
     }
 
-    /** From now on, refuses what it would otherwise change: text that is not UTF-8, and numbers beyond the range of their type. */
+    /**
+     * From now on, refuses what it would otherwise change: text that is not UTF-8, and numbers beyond the range of
+     * their type.
+     */
     public BinaryInput exact() {
         limits.isExact = true;
         return this;

@@ -40,7 +40,8 @@ public final class ProtobufToJson {
 
     /**
      * The fields under the names that the schema declares, also those of well-known types such as {@code Timestamp}. Only the types that
-     * hold any JSON, such as {@code Struct}, are that JSON. A field that the schema lacks is an array of its raw values, under its number.
+     * hold any JSON, such as {@code Struct}, are that JSON. A field that the schema lacks is an array of its raw
+     * values, under its number.
      *
      * @throws RecordFormatException if the input is not such a message
      */
