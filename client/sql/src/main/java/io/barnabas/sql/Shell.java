@@ -1,5 +1,7 @@
 package io.barnabas.sql;
 
+import io.barnabas.sql.statement.Statement;
+import io.barnabas.sql.statement.Statements;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jline.reader.EndOfFileException;
@@ -51,7 +53,7 @@ final class Shell {
     }
 
     private void run(String text) {
-        for (String statement : Statements.split(text)) {
+        for (Statement statement : Statements.split(text)) {
             try {
                 runner.run(statement);
                 runner.watchInserts();

@@ -4,7 +4,6 @@ import io.barnabas.schema.client.SchemaRegistryException;
 import io.barnabas.sql.catalog.UnreadableTopicException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,9 +24,8 @@ import org.slf4j.LoggerFactory;
 /** Explains exceptions to users in a sentence, with the position in the statement if it is known. */
 final class SqlErrors {
     private static final Logger LOGGER = LoggerFactory.getLogger(SqlErrors.class);
-    private static final int MAX_CHARS = 500;
-    private static final Pattern COLUMN_COUNT = Pattern.compile(
-            "Different number of columns.*Query schema: +\\[(.*)]\\s+Sink schema: +\\[(.*)]", Pattern.DOTALL);
+    private static final int MAX_CHARS = 1000;
+    private static final Pattern COLUMN_COUNT = Pattern.compile("Different number of columns");
     private static final Pattern EVENT_TIME =
             Pattern.compile("time[- ]?attribute|row ?time|event[- ]time|non-time", Pattern.CASE_INSENSITIVE);
 
@@ -100,8 +98,7 @@ final class SqlErrors {
             cause = cause.getCause();
         }
         String message = cause == null || cause.getMessage() == null ? String.valueOf(cause) : cause.getMessage();
-        Matcher columns = COLUMN_COUNT.matcher(message);
-        return cut(columns.find() ? difference(names(columns.group(1)), names(columns.group(2))) : message.strip());
+        return cut(message.strip());
     }
 
     /** Whether the query of an INSERT has more or fewer columns than its target. Flink says so only in words. */
@@ -120,21 +117,6 @@ final class SqlErrors {
                 .limit(50)
                 .reduce(failure, (outer, inner) -> inner);
         return words.matcher(String.valueOf(reason.getMessage())).find();
-    }
-
-    /** The names in a text such as {@code a: INT, b: ROW<`c` INT, `d` INT>}. */
-    private static List<String> names(String columns) {
-        return Pattern.compile("(?:^|, )([^,:]+): ")
-                .matcher(columns)
-                .results()
-                .map(name -> name.group(1))
-                .toList();
-    }
-
-    private static String difference(List<String> query, List<String> table) {
-        return "The query has " + query.size() + " columns, but the table has " + table.size() + ". Only in the query: "
-                + query.stream().filter(name -> !table.contains(name)).toList() + ". Only in the table: "
-                + table.stream().filter(name -> !query.contains(name)).toList();
     }
 
     private static String at(int line, int column, String message) {

@@ -6,7 +6,10 @@ import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.TerminalOutput;
 import io.barnabas.common.TextFiles;
+import io.barnabas.sql.catalog.KafkaTopics;
 import io.barnabas.sql.job.NamedJob;
+import io.barnabas.sql.statement.Statement;
+import io.barnabas.sql.statement.Statements;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -62,7 +65,7 @@ public final class SqlMain extends BaseCommand {
             texts.add(TextFiles.decode("Standard input", System.in.readAllBytes(), StandardCharsets.UTF_8));
         }
         NamedJob job = job();
-        try (SqlSession session = new SqlSession(options, job)) {
+        try (SqlSession session = new SqlSession(options, new KafkaTopics(options.clientSettings()), job)) {
             StatementRunner runner = new StatementRunner(session, job, options, screen(), out, err);
             // Ctrl-C and the time limit end the process. The results so far stay.
             Runtime.getRuntime().addShutdownHook(new Thread(runner::stop, "stop"));
@@ -74,7 +77,7 @@ public final class SqlMain extends BaseCommand {
                         .execute(() -> System.exit(onTimeLimit(runner)));
             }
             for (String text : texts) {
-                for (String statement : Statements.split(text)) {
+                for (Statement statement : Statements.split(text)) {
                     runner.run(statement);
                 }
             }
@@ -96,12 +99,7 @@ public final class SqlMain extends BaseCommand {
         return options.job == null
                 ? null
                 : new NamedJob(
-                        options.job,
-                        options.jobDir,
-                        options.clientSettings(),
-                        options.skipDeleted,
-                        options.skipUnfit,
-                        err::println);
+                        options.job, options.jobDir, options.clientSettings(), options.skipDeleted, err::println);
     }
 
     @Override

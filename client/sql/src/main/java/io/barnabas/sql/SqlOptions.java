@@ -75,11 +75,6 @@ final class SqlOptions {
             description = "Let a job go on although records were deleted before it read them.")
     boolean skipDeleted;
 
-    @Option(
-            names = "--skip-unfit",
-            description = "Let a job skip and count the records with a value that does not fit its column.")
-    boolean skipUnfit;
-
     @Heading("Output")
     @Option(names = "--json", description = "Print JSON also on a terminal.")
     boolean json;
@@ -96,6 +91,11 @@ final class SqlOptions {
 
     @Option(names = "--latest", description = "Begin with new records.")
     boolean latest;
+
+    @Option(
+            names = "--skip-unfit",
+            description = "Go on without unreadable records and unknown fields, and count them.")
+    boolean skipUnfit;
 
     /** Texts and paths of files, in the order of the command line. */
     private final List<Object> sources = new ArrayList<>();
@@ -135,8 +135,8 @@ final class SqlOptions {
         if (job != null && (untilNow || flink != null)) {
             throw new UsageException("The option --job does not work with --until-now or --flink.");
         }
-        if (job == null && (skipDeleted || skipUnfit)) {
-            throw new UsageException("The options --skip-deleted and --skip-unfit need --job.");
+        if (job == null && skipDeleted) {
+            throw new UsageException("The option --skip-deleted needs --job.");
         }
     }
 

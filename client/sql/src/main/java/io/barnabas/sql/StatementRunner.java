@@ -6,6 +6,7 @@ import io.barnabas.sql.job.NamedJob;
 import io.barnabas.sql.output.JsonLines;
 import io.barnabas.sql.output.LiveTable;
 import io.barnabas.sql.output.ResultPrinter;
+import io.barnabas.sql.statement.Statement;
 import java.io.PrintStream;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -79,21 +80,17 @@ final class StatementRunner {
     /** The size of a terminal in characters. */
     record Screen(int lines, int columns) {}
 
-    void run(String statement) throws Exception {
-        SqlSession.Kind kind = SqlSession.Kind.of(statement);
+    void run(Statement statement) throws Exception {
         TableResult result = start(statement);
-        for (String topic : session.cutTimes()) {
-            err.println("In this statement, ts of " + topic
-                    + " is cut to milliseconds, because Flink needs that for event time.");
-        }
-        if (kind == SqlSession.Kind.INSERT) {
+        session.notices().forEach(err::println);
+        if (statement.kind() == Statement.Kind.INSERT) {
             insert(result.getJobClient().orElseThrow());
         } else if (result.getResultKind() == ResultKind.SUCCESS_WITH_CONTENT) {
             print(result);
         }
     }
 
-    private TableResult start(String statement) {
+    private TableResult start(Statement statement) {
         setStarter(Thread.currentThread());
         try {
             return session.execute(statement);
@@ -220,8 +217,8 @@ final class StatementRunner {
 
     private synchronized void printSkipped() {
         SkippedRecords.takeAll()
-                .forEach((topic, skipped) -> err.println("Skipped records of " + topic + ": " + skipped.records()
-                        + ". The first has " + skipped.first() + "."));
+                .forEach((what, skipped) ->
+                        err.println(what + ": " + skipped.records() + ". The first has " + skipped.first() + "."));
     }
 
     /** Prints the failures of the INSERT statements so far when they happen, for a caller that does not wait. */

@@ -35,15 +35,6 @@ class SqlErrorsTest {
     }
 
     @Test
-    void shouldNameTheColumnsThatDiffer() {
-        assertEquals(
-                "The query has 3 columns, but the table has 2. Only in the query: [x, ts]. Only in the table: [y]",
-                SqlErrors.explain(new IllegalStateException("Cause: Different number of columns.\n\n"
-                        + "Query schema: [a: DECIMAL(4, 2), x: ROW<`b` INT, `c` INT>, ts: INT]\n"
-                        + "Sink schema:  [a: DECIMAL(4, 2), y: INT]")));
-    }
-
-    @Test
     void shouldShowOurFormOfTheClausesOfKsqlDb() {
         String tumbling =
                 "SELECT page, COUNT(*) FROM clicks window tumbling (SIZE 1 MINUTE) GROUP BY page EMIT CHANGES";

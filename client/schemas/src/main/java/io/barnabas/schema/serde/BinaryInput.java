@@ -137,7 +137,8 @@ public final class BinaryInput {
         limits.hasDroppedData = true;
     }
 
-    boolean hasDroppedData() {
+    /** Whether the decoder has left out data of the record. */
+    public boolean hasDroppedData() {
         return limits.hasDroppedData;
     }
 

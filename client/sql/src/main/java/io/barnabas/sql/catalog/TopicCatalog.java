@@ -5,18 +5,25 @@ import io.barnabas.schema.SchemaId;
 import io.barnabas.sql.connector.ConnectorSettings;
 import io.barnabas.sql.connector.JobSettings;
 import io.barnabas.sql.connector.RecordColumn;
+import io.barnabas.sql.connector.TopicSink;
+import io.barnabas.sql.connector.TopicSource;
 import io.barnabas.sql.connector.TopicTableFactory;
 import io.barnabas.sql.format.FormatDetector;
+import io.barnabas.sql.format.Losses;
+import io.barnabas.sql.format.RowFit;
 import io.barnabas.sql.format.TopicFormat;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.apache.flink.table.api.Schema;
 import org.apache.flink.table.catalog.CatalogBaseTable;
 import org.apache.flink.table.catalog.CatalogTable;
@@ -29,6 +36,7 @@ import org.apache.flink.table.catalog.exceptions.CatalogException;
 import org.apache.flink.table.catalog.exceptions.DatabaseNotExistException;
 import org.apache.flink.table.catalog.exceptions.TableAlreadyExistException;
 import org.apache.flink.table.catalog.exceptions.TableNotExistException;
+import org.apache.flink.table.factories.DynamicTableFactory;
 import org.apache.flink.table.factories.Factory;
 import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.utils.TypeConversions;
@@ -49,11 +57,16 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
     /** The formats that the user declared. Once a topic has records, they decide on all but the columns. */
     private final Map<String, TopicFormat> declared = new HashMap<>();
 
+    /** The topics among these whose columns the user has chosen with CREATE TABLE, and not an INSERT with its query. */
+    private final Set<String> chosen = new HashSet<>();
+
     private Set<String> names;
     /** The formats of a job's first run. Later statements need them for targets that are still empty. */
     private final Map<String, TopicFormat> restored = new HashMap<>();
 
-    private Set<String> targets = Set.of();
+    private Set<String> castTargets = Set.of();
+    private Set<String> copiedTopics = Set.of();
+    private Set<List<String>> copiedRows = Set.of();
     private boolean forWindows;
     private final Set<String> cutTimes = new TreeSet<>();
 
@@ -100,9 +113,15 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         });
     }
 
-    /** Sets the topics to which the next statement writes. */
-    public void setTargets(Set<String> targets) {
-        this.targets = targets;
+    /** Sets the topics to which the next statement writes with Flink's casts, as jobs of format version 1 do. */
+    public void setCastTargets(Set<String> topics) {
+        castTargets = topics;
+    }
+
+    /** Sets the topics, and the nested objects by their field names, of which the next statement writes all fields. */
+    public void setCopies(Set<String> topics, Set<List<String>> rows) {
+        copiedTopics = topics;
+        copiedRows = rows;
     }
 
     /** Sets whether the next statement needs each {@code ts} as a time attribute for windows, even if that loses digits. */
@@ -126,6 +145,21 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
     /** Whether the columns of a topic are known from its records, a declaration or its subject. */
     public boolean hasColumns(String topic) {
         return names().contains(topic) && format(topic) != null;
+    }
+
+    /** The columns of a topic for which {@link #hasColumns} is true. */
+    public List<String> columnNames(String topic) {
+        return format(topic).row().getFieldNames();
+    }
+
+    /** Whether a topic has plain JSON whose columns neither a schema nor the user has fixed. */
+    public boolean isInferred(String topic) {
+        return !chosen.contains(topic) && hasColumns(topic) && format(topic).kind() == TopicFormat.Kind.JSON;
+    }
+
+    /** Whether the name is that of a view, which hides a topic. */
+    public boolean isView(ObjectPath path) {
+        return super.tableExists(path);
     }
 
     public boolean hasRecords(String topic) {
@@ -183,12 +217,29 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
             cutTimes.add(topic);
             format = format.forWindows();
         }
-        return targets.contains(topic) ? format.withWideDecimals() : format;
+        return castTargets.contains(topic) ? format.withWideDecimals() : format;
     }
 
     @Override
     public Optional<Factory> getFactory() {
-        return Optional.of(new TopicTableFactory(settings, this::formatOrText));
+        return Optional.of(new TopicTableFactory(this::source, this::sink));
+    }
+
+    private TopicSource source(DynamicTableFactory.Context table) {
+        String topic = table.getObjectIdentifier().getObjectName();
+        Supplier<Losses> losses =
+                () -> chosen.contains(topic) ? null : new Losses(copiedTopics.contains(topic), copiedRows);
+        return new TopicSource(topic, formatOrText(topic), losses, settings, table.getPhysicalRowDataType());
+    }
+
+    private TopicSink sink(DynamicTableFactory.Context table) {
+        String topic = table.getObjectIdentifier().getObjectName();
+        if (castTargets.contains(topic) || format(topic) == null) {
+            return new TopicSink(topic, formatOrText(topic), null, settings);
+        }
+        RowType query = (RowType) table.getPhysicalRowDataType().getLogicalType();
+        RowFit fit = new RowFit(query, format(topic), isInferred(topic), ZoneId.systemDefault());
+        return new TopicSink(topic, format(topic), fit, settings);
     }
 
     @Override
@@ -252,9 +303,6 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
             super.createTable(path, table, ignoreIfExists);
             return;
         }
-        if (table.getOptions().containsKey("connector")) {
-            throw new CatalogException("Only topics are tables here. Use CREATE TEMPORARY TABLE for another connector");
-        }
         String topic = path.getObjectName();
         // A subject is no obstacle: the registry decides whether the new version fits it.
         if (isTopic(path) && declared.containsKey(topic)) {
@@ -276,13 +324,14 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
             throw new CatalogException("The format of a table can be 'json' or 'avro', not '" + format + "'");
         }
         if (!hasRecords(topic)) {
-            // The records will have the schema of the subject. As JSON, all of them would be skipped.
+            // The records will have the schema of the subject. As JSON, none of them could be read.
             TopicFormat ofSubject = format == null ? format(topic) : null;
             if (ofSubject == null) {
                 declare(topic, row, "avro".equals(format));
             } else {
                 declare(topic, ofSubject.withColumns(row));
             }
+            chosen.add(topic);
             return;
         }
         if (format != null && !format.equalsIgnoreCase(format(topic).kind().name())) {
@@ -291,6 +340,7 @@ public final class TopicCatalog extends GenericInMemoryCatalog {
         }
         // No schema is registered: a reader must not change the subject of the topic's producers.
         declared.put(topic, TopicFormat.declared(row));
+        chosen.add(topic);
         refresh();
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
  * @param client settings of Kafka's clients, with the bootstrap servers
  * @param start where queries begin to read
  * @param bounded whether queries end at the records that are the last when they start
+ * @param skipsUnfit whether statements go on without unreadable records and unknown fields
  * @param idleTimeout how long a partition without records holds back the time of the others. Interim results need only a short time.
  * @param job null unless the statement is an INSERT of a named job
  */
@@ -18,6 +19,7 @@ public record ConnectorSettings(
         Registry registry,
         Start start,
         boolean bounded,
+        boolean skipsUnfit,
         Duration idleTimeout,
         JobSettings job) {
     public enum Start {
@@ -29,17 +31,12 @@ public record ConnectorSettings(
         client = Map.copyOf(client);
     }
 
-    public ConnectorSettings(
-            Map<String, String> client, Registry registry, Start start, boolean bounded, Duration idleTimeout) {
-        this(client, registry, start, bounded, idleTimeout, null);
-    }
-
     public ConnectorSettings withJob(JobSettings insert) {
-        return new ConnectorSettings(client, registry, start, bounded, idleTimeout, insert);
+        return new ConnectorSettings(client, registry, start, bounded, skipsUnfit, idleTimeout, insert);
     }
 
     public ConnectorSettings withEmptyFor(Duration time) {
-        return new ConnectorSettings(client, registry, start, bounded, time, job);
+        return new ConnectorSettings(client, registry, start, bounded, skipsUnfit, time, job);
     }
 
     /** Omits the client settings, which may contain passwords. */

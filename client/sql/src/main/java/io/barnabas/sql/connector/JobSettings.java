@@ -8,10 +8,8 @@ import java.io.Serializable;
  * @param commitTopic the topic in which each transaction names its checkpoint, as a path in the folder
  * @param folder the folder of the checkpoints
  * @param skipsDeleted whether the INSERT goes on if records were deleted before it read them
- * @param skipsUnfit whether it skips the records with a value that does not fit its column
  */
-public record JobSettings(String commitTopic, String folder, boolean skipsDeleted, boolean skipsUnfit)
-        implements Serializable {
+public record JobSettings(String commitTopic, String folder, boolean skipsDeleted) implements Serializable {
     /** The dot keeps it from being a prefix of another statement's prefix. */
     public String transactionalIdPrefix() {
         return commitTopic + '.';

@@ -1,5 +1,7 @@
 package io.barnabas.sql.connector;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.sql.format.Losses;
 import io.barnabas.sql.format.Registry;
 import io.barnabas.sql.format.TimeForm;
 import io.barnabas.sql.format.TopicFormat;
@@ -20,8 +22,8 @@ import org.apache.flink.util.Collector;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Converts records to rows. Records in another format than the topic's are counted and skipped. A value that does not fit its column and a
- * failure of the registry end the statement instead. Deletions have no value and are no rows.
+ * Converts records to rows. An unreadable record, or a field that a copy would lack, ends the statement unless the user
+ * has chosen to skip and count them. A failure of the registry always ends it. Deletions have no value and are no rows.
  */
 final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private static final long serialVersionUID = 1;
@@ -30,30 +32,37 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
     private final TopicFormat format;
     private final List<RecordColumn> recordColumns;
     private final Registry registry;
-    private final JobSettings job;
+    private final Losses losses;
+    private final boolean skipsUnfit;
+    private final boolean isOfJob;
     private final TypeInformation<RowData> type;
 
     private transient ValueReader values;
     private transient KeyText keys;
     private transient RowData.FieldGetter[] fields;
     private transient Counter skipped;
+    private transient Counter incomplete;
+    /** The field of the current record that a copy would lack, or null. */
+    private transient String unknownField;
 
     /**
      * @param recordColumns the metadata columns, which follow the columns of the value
-     * @param job null unless the statement is an INSERT of a named job
+     * @param losses null if the user has declared the columns, and so has chosen what to read
      */
     RecordReader(
             String topic,
             TopicFormat format,
             List<RecordColumn> recordColumns,
-            Registry registry,
-            JobSettings job,
+            ConnectorSettings settings,
+            Losses losses,
             TypeInformation<RowData> type) {
         this.topic = topic;
         this.format = format;
         this.recordColumns = List.copyOf(recordColumns);
-        this.registry = registry;
-        this.job = job;
+        this.registry = settings.registry();
+        this.skipsUnfit = settings.skipsUnfit();
+        this.isOfJob = settings.job() != null;
+        this.losses = losses;
         this.type = type;
     }
 
@@ -71,6 +80,7 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
             fields[i] = RowData.createFieldGetter(row.getTypeAt(i), i);
         }
         skipped = metrics.counter("skippedRecords");
+        incomplete = metrics.counter("recordsWithUnknownFields");
     }
 
     @Override
@@ -81,28 +91,52 @@ final class RecordReader implements KafkaRecordDeserializationSchema<RowData> {
         RowData row;
         try {
             byte[] value = format.kind() == TopicFormat.Kind.TEXT ? record.value() : SchemaHeader.value(record);
-            row = row(record, values.read(value));
+            row = row(record, values.read(value, this::inspect));
         } catch (UnfitValueException e) {
-            if (job != null && job.skipsUnfit()) {
-                skip(record, e.problem());
-                return;
-            }
-            String reason = job == null
-                    ? e.getMessage()
-                    : e.problem() + ". To resume without such records, add --skip-unfit. Other types need a new job,"
-                            + " which writes all results again";
-            throw new UnfitValueException(
-                    "The record at " + place(record) + " of " + record.topic() + " cannot be read. " + reason);
-        } catch (IOException e) {
-            skip(record, e.getMessage());
+            // A job cannot follow the advice to declare other columns.
+            skip(record, e.problem(), isOfJob ? e.problem() : e.getMessage());
             return;
+        } catch (IOException e) {
+            skip(record, e.getMessage(), "The reason is that " + e.getMessage());
+            return;
+        }
+        if (unknownField != null) {
+            dropUnknownField(record);
         }
         out.collect(row);
     }
 
-    private void skip(ConsumerRecord<?, ?> record, String reason) {
+    private void inspect(JsonNode fields) {
+        unknownField = losses == null ? null : losses.unknownField(format.row(), fields);
+    }
+
+    private void skip(ConsumerRecord<?, ?> record, String reason, String explanation) {
+        if (!skipsUnfit) {
+            throw failure(record, "cannot be read. " + explanation + ". To go on without such records");
+        }
         skipped.inc();
-        SkippedRecords.add(record.topic(), new SkippedRecords.Skipped(1, place(record) + ": " + reason));
+        SkippedRecords.add(
+                "Skipped records of " + record.topic(), new SkippedRecords.Skipped(1, place(record) + ": " + reason));
+    }
+
+    private void dropUnknownField(ConsumerRecord<?, ?> record) {
+        if (!skipsUnfit) {
+            throw failure(
+                    record,
+                    "has the field " + unknownField + ", which the table lacks, so the copy would lose it."
+                            + (isOfJob ? "" : " Declare all columns with CREATE TABLE before the statement.")
+                            + " To copy such records without their unknown fields");
+        }
+        incomplete.inc();
+        SkippedRecords.add(
+                "Records of " + record.topic() + " that were copied without an unknown field",
+                new SkippedRecords.Skipped(1, place(record) + ", and the field " + unknownField));
+    }
+
+    private UnfitValueException failure(ConsumerRecord<?, ?> record, String problem) {
+        return new UnfitValueException(
+                "The record at " + place(record) + " of " + record.topic() + " " + problem + ", add --skip-unfit"
+                        + (isOfJob ? ". Other columns need a new job, which writes all results again" : ""));
     }
 
     private static String place(ConsumerRecord<?, ?> record) {

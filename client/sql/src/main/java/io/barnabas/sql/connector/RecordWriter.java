@@ -2,6 +2,7 @@ package io.barnabas.sql.connector;
 
 import io.barnabas.schema.serde.SchemaPrefix;
 import io.barnabas.sql.format.Registry;
+import io.barnabas.sql.format.RowFit;
 import io.barnabas.sql.format.RowWriter;
 import io.barnabas.sql.format.TopicFormat;
 import java.util.List;
@@ -22,6 +23,7 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
 
     private final String topic;
     private final TopicFormat format;
+    private final RowFit fit;
     private final int[] keyColumns;
     private final DataStructureConverter converter;
     private final Registry registry;
@@ -29,13 +31,20 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
     private transient RowWriter values;
 
     /**
+     * @param fit null if the rows already have the columns of the format
      * @param keyColumns null if rows have no key. Then they never change.
      * @param converter converts Flink's internal data with the type {@link TopicFormat#row}
      */
     RecordWriter(
-            String topic, TopicFormat format, int[] keyColumns, DataStructureConverter converter, Registry registry) {
+            String topic,
+            TopicFormat format,
+            RowFit fit,
+            int[] keyColumns,
+            DataStructureConverter converter,
+            Registry registry) {
         this.topic = topic;
         this.format = format;
+        this.fit = fit;
         this.keyColumns = keyColumns;
         this.converter = converter;
         this.registry = registry;
@@ -48,7 +57,8 @@ final class RecordWriter implements KafkaRecordSerializationSchema<RowData> {
     }
 
     @Override
-    public ProducerRecord<byte[], byte[]> serialize(RowData row, KafkaSinkContext context, Long timestamp) {
+    public ProducerRecord<byte[], byte[]> serialize(RowData result, KafkaSinkContext context, Long timestamp) {
+        RowData row = fit == null ? result : fit.apply(result);
         byte[] key = keyColumns == null ? null : values.key(row, keyColumns);
         // After a filter such as HAVING, no new row may follow the old one of an update.
         if (row.getRowKind() == RowKind.DELETE || row.getRowKind() == RowKind.UPDATE_BEFORE) {

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Counts what queries in this process could not read. A Flink cluster has the same numbers as metrics of the source. Thread-safe.
  */
 public final class SkippedRecords {
-    private static final ConcurrentHashMap<String, Skipped> TOPICS = new ConcurrentHashMap<>();
+    private static final ConcurrentHashMap<String, Skipped> COUNTS = new ConcurrentHashMap<>();
 
     /**
      * What could not be read of one topic.
@@ -23,15 +23,16 @@ public final class SkippedRecords {
 
     private SkippedRecords() {}
 
-    static void add(String topic, Skipped skipped) {
-        TOPICS.merge(topic, skipped, Skipped::plus);
+    /** @param what the beginning of a report, such as "Skipped records of orders" */
+    static void add(String what, Skipped skipped) {
+        COUNTS.merge(what, skipped, Skipped::plus);
     }
 
-    /** Returns the numbers by topic, and starts again with zero. */
+    /** Returns the numbers by the beginning of their report, and starts again with zero. */
     public static Map<String, Skipped> takeAll() {
         Map<String, Skipped> all = new ConcurrentHashMap<>();
-        for (String topic : TOPICS.keySet()) {
-            all.put(topic, TOPICS.remove(topic));
+        for (String what : COUNTS.keySet()) {
+            all.put(what, COUNTS.remove(what));
         }
         return all;
     }

@@ -1,5 +1,6 @@
 package io.barnabas.sql.connector;
 
+import io.barnabas.sql.format.RowFit;
 import io.barnabas.sql.format.RowWriter;
 import io.barnabas.sql.format.TopicFormat;
 import java.util.Properties;
@@ -17,23 +18,26 @@ import org.apache.flink.types.RowKind;
 public final class TopicSink implements DynamicTableSink {
     private final String topic;
     private final TopicFormat format;
+    private final RowFit fit;
     private final ConnectorSettings settings;
     private int[] key;
 
-    TopicSink(String topic, TopicFormat format, ConnectorSettings settings) {
+    /** @param fit converts the query's rows, or is null if Flink has cast them to the columns of the format */
+    public TopicSink(String topic, TopicFormat format, RowFit fit, ConnectorSettings settings) {
         if (!RowWriter.canWrite(format)) {
             throw new IllegalArgumentException(
                     "INSERT cannot write to the topic " + topic
                             + ". It writes plain JSON, text, and Avro with the columns of its schema, but not JSON Schema or Protobuf");
         }
         this.topic = topic;
-        this.format = format;
+        this.format = fit == null ? format : fit.format();
+        this.fit = fit;
         this.settings = settings;
     }
 
     /** Sets the positions of the columns that identify a row. Without them, records have no key. */
     public void setKey(int[] columns) {
-        key = columns.clone();
+        key = fit == null ? columns.clone() : fit.positions(columns);
     }
 
     @Override
@@ -50,6 +54,7 @@ public final class TopicSink implements DynamicTableSink {
         RecordWriter writer = new RecordWriter(
                 topic,
                 format,
+                fit,
                 key,
                 context.createDataStructureConverter(TypeConversions.fromLogicalToDataType(format.row())),
                 settings.registry());
@@ -68,7 +73,7 @@ public final class TopicSink implements DynamicTableSink {
 
     @Override
     public DynamicTableSink copy() {
-        TopicSink copy = new TopicSink(topic, format, settings);
+        TopicSink copy = new TopicSink(topic, format, fit, settings);
         copy.key = key;
         return copy;
     }

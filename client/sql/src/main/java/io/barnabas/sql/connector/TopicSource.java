@@ -1,11 +1,13 @@
 package io.barnabas.sql.connector;
 
+import io.barnabas.sql.format.Losses;
 import io.barnabas.sql.format.TopicFormat;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Supplier;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.connector.kafka.source.KafkaSource;
 import org.apache.flink.connector.kafka.source.KafkaSourceBuilder;
@@ -23,19 +25,25 @@ import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.DataType;
 
 /** Reads a topic. */
-final class TopicSource implements ScanTableSource, SupportsReadingMetadata, SupportsWatermarkPushDown {
+public final class TopicSource implements ScanTableSource, SupportsReadingMetadata, SupportsWatermarkPushDown {
     private final String topic;
     private final TopicFormat format;
+    private final Supplier<Losses> losses;
     private final ConnectorSettings settings;
 
     private DataType type;
     private List<RecordColumn> recordColumns = List.of();
     private WatermarkStrategy<RowData> watermarks = WatermarkStrategy.noWatermarks();
 
-    /** @param type the columns of the value */
-    TopicSource(String topic, TopicFormat format, ConnectorSettings settings, DataType type) {
+    /**
+     * @param losses is asked when the whole statement is planned. It gives null if the user has declared the columns.
+     * @param type the columns of the value
+     */
+    public TopicSource(
+            String topic, TopicFormat format, Supplier<Losses> losses, ConnectorSettings settings, DataType type) {
         this.topic = topic;
         this.format = format;
+        this.losses = losses;
         this.settings = settings;
         this.type = type;
     }
@@ -68,7 +76,7 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
     @Override
     public ScanRuntimeProvider getScanRuntimeProvider(ScanContext context) {
         RecordReader reader = new RecordReader(
-                topic, format, recordColumns, settings.registry(), settings.job(), context.createTypeInformation(type));
+                topic, format, recordColumns, settings, losses.get(), context.createTypeInformation(type));
         return new DataStreamScanProvider() {
             @Override
             public DataStream<RowData> produceDataStream(
@@ -125,7 +133,7 @@ final class TopicSource implements ScanTableSource, SupportsReadingMetadata, Sup
 
     @Override
     public DynamicTableSource copy() {
-        TopicSource copy = new TopicSource(topic, format, settings, type);
+        TopicSource copy = new TopicSource(topic, format, losses, settings, type);
         copy.recordColumns = recordColumns;
         copy.watermarks = watermarks;
         return copy;

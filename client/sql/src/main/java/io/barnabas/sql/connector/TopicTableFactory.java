@@ -1,6 +1,5 @@
 package io.barnabas.sql.connector;
 
-import io.barnabas.sql.format.TopicFormat;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.flink.configuration.ConfigOption;
@@ -11,13 +10,12 @@ import org.apache.flink.table.factories.DynamicTableSourceFactory;
 
 /** Makes the sources and sinks of the catalog's tables. Its settings stay in memory, so no statement can show a password. */
 public final class TopicTableFactory implements DynamicTableSourceFactory, DynamicTableSinkFactory {
-    private final ConnectorSettings settings;
-    private final Function<String, TopicFormat> formats;
+    private final Function<Context, TopicSource> sources;
+    private final Function<Context, TopicSink> sinks;
 
-    /** @param formats the form of a topic's values */
-    public TopicTableFactory(ConnectorSettings settings, Function<String, TopicFormat> formats) {
-        this.settings = settings;
-        this.formats = formats;
+    public TopicTableFactory(Function<Context, TopicSource> sources, Function<Context, TopicSink> sinks) {
+        this.sources = sources;
+        this.sinks = sinks;
     }
 
     @Override
@@ -37,13 +35,11 @@ public final class TopicTableFactory implements DynamicTableSourceFactory, Dynam
 
     @Override
     public DynamicTableSource createDynamicTableSource(Context context) {
-        String topic = context.getObjectIdentifier().getObjectName();
-        return new TopicSource(topic, formats.apply(topic), settings, context.getPhysicalRowDataType());
+        return sources.apply(context);
     }
 
     @Override
     public DynamicTableSink createDynamicTableSink(Context context) {
-        String topic = context.getObjectIdentifier().getObjectName();
-        return new TopicSink(topic, formats.apply(topic), settings);
+        return sinks.apply(context);
     }
 }

@@ -158,9 +158,8 @@ final class AvroDecoder {
         for (Schema.Field written : writer.getFields()) {
             Schema.Field field = field(table, writer, written.name());
             JsonNode value = read(written.schema(), field == null ? written.schema() : field.schema());
-            if (field != null) {
-                record.set(field.name(), value);
-            }
+            // A field that the table lacks stays too, so that a copy can notice it.
+            record.set(field == null ? written.name() : field.name(), value);
         }
         for (Schema.Field field : table.getFields()) {
             if (!record.has(field.name())) {

@@ -67,9 +67,11 @@ public final class FormatDetector {
             throw new IOException("its records have schemas. " + e.getMessage(), e);
         }
         List<JsonNode> objects = objects(values);
-        return objects.size() * 2 >= values.size()
-                ? withTime(new TopicFormat(TopicFormat.Kind.JSON, JsonTypes.ofObjects(objects), null), values)
-                : TopicFormat.text();
+        if (objects.size() * 2 >= values.size()) {
+            return withTime(new TopicFormat(TopicFormat.Kind.JSON, JsonTypes.ofObjects(objects), null), values);
+        }
+        boolean isText = values.stream().filter(TextReader::isText).count() * 2 >= values.size();
+        return TopicFormat.whole(isText ? JsonTypes.TEXT : JsonTypes.BYTES);
     }
 
     /**
@@ -91,7 +93,7 @@ public final class FormatDetector {
             try {
                 objects.add(JsonReader.parse(value));
             } catch (IOException e) {
-                // The query will skip it, too.
+                // The query will report it.
             }
         }
         return objects;
@@ -187,8 +189,11 @@ public final class FormatDetector {
             case AVRO -> new TopicFormat(TopicFormat.Kind.AVRO, AvroTypes.row(((AvroSchema) schema).schema()), id);
             case JSON -> {
                 RowType row = JsonSchemaTypes.row((JsonSchema) schema);
+                RowType sample = JsonTypes.ofObjects(objects(values));
                 yield new TopicFormat(
-                        TopicFormat.Kind.JSON_SCHEMA, row == null ? JsonTypes.ofObjects(objects(values)) : row, id);
+                        TopicFormat.Kind.JSON_SCHEMA,
+                        row == null ? sample : (RowType) JsonSchemaTypes.withMeasurements(row, sample),
+                        id);
             }
             case PROTOBUF -> {
                 RowType row = ProtobufRows.row(messages.message((ProtobufSchema) schema, path));
@@ -211,7 +216,7 @@ public final class FormatDetector {
         for (byte[] value : values) {
             Object time;
             try {
-                time = field.getFieldOrNull(reader.read(value));
+                time = field.getFieldOrNull(reader.read(value, fields -> {}));
             } catch (IOException | UnfitValueException e) {
                 continue;
             }

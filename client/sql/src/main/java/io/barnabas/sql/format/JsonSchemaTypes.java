@@ -40,6 +40,28 @@ final class JsonSchemaTypes {
         return JsonTypes.complete(new JsonSchemaTypes(schema).type(schema.root())) instanceof RowType row ? row : null;
     }
 
+    /** A schema does not say whether a number is an amount. It is a DOUBLE where a sample of the records has one. */
+    static LogicalType withMeasurements(LogicalType declared, LogicalType sample) {
+        if (declared instanceof RowType row && sample instanceof RowType found) {
+            return new RowType(row.getFields().stream()
+                    .map(field -> {
+                        int index = found.getFieldIndex(field.getName());
+                        return index < 0
+                                ? field
+                                : new RowType.RowField(
+                                        field.getName(), withMeasurements(field.getType(), found.getTypeAt(index)));
+                    })
+                    .toList());
+        } else if (declared instanceof ArrayType array && sample instanceof ArrayType found) {
+            return new ArrayType(withMeasurements(array.getElementType(), found.getElementType()));
+        } else if (declared instanceof MapType map && sample instanceof RowType found) {
+            return new MapType(
+                    JsonTypes.TEXT,
+                    found.getChildren().stream().reduce(map.getValueType(), JsonSchemaTypes::withMeasurements));
+        }
+        return declared.equals(Numbers.AMOUNT) && sample instanceof DoubleType ? sample : declared;
+    }
+
     private LogicalType type(JsonNode schema) throws IOException {
         if (!schema.isObject()) {
             return JsonTypes.UNKNOWN;
@@ -82,7 +104,7 @@ final class JsonSchemaTypes {
         return switch (name) {
             case "boolean" -> new BooleanType();
             case "integer" -> new BigIntType();
-            case "number" -> new DoubleType();
+            case "number" -> Numbers.AMOUNT;
             case "string" ->
                 switch (schema.path("format").asText()) {
                     case "date-time" -> new LocalZonedTimestampType(LocalZonedTimestampType.MAX_PRECISION);

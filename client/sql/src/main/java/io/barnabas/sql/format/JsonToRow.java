@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.NumericNode;
 import io.barnabas.schema.serde.AvroLogicalType;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.time.temporal.ChronoField;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +21,6 @@ import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.LogicalTypeRoot;
 import org.apache.flink.table.types.logical.MapType;
 import org.apache.flink.table.types.logical.RowType;
-import org.apache.flink.table.types.logical.TimestampType;
 import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
 
 /** Converts JSON to Flink's internal data. It drops and cuts no value. Only FLOAT and DOUBLE round. */
@@ -88,7 +86,7 @@ final class JsonToRow {
         if (value.isBigDecimal() && Math.abs((long) value.decimalValue().scale()) <= MAX_PLAIN_SCALE) {
             return value.decimalValue().toPlainString();
         }
-        return value.isTextual() ? value.textValue() : value.toString();
+        return value.isTextual() || value.isDouble() ? value.asText() : value.toString();
     }
 
     private static byte[] bytes(JsonNode value) {
@@ -119,14 +117,13 @@ final class JsonToRow {
     }
 
     private static TimestampData timestamp(LogicalType type, JsonNode value) {
-        TimestampData time = value.isNumber()
-                ? TimeForm.read(
-                        value.isIntegralNumber() && value.canConvertToLong()
-                                ? (Object) value.longValue()
-                                : (Object) value.doubleValue())
-                : TimeText.read(value.asText());
-        long nanosPerUnit = (long) Math.pow(10, TimestampType.MAX_PRECISION - LogicalTypeChecks.getPrecision(type));
-        return time != null && time.toInstant().get(ChronoField.NANO_OF_SECOND) % nanosPerUnit == 0 ? time : null;
+        TimestampData time;
+        if (value.isIntegralNumber() && value.canConvertToLong()) {
+            time = TimeForm.read(value.longValue());
+        } else {
+            time = value.isNumber() ? TimeForm.read(decimal(Numbers.AMOUNT, value)) : TimeText.read(value.asText());
+        }
+        return time != null && TimeText.fits(time, LogicalTypeChecks.getPrecision(type)) ? time : null;
     }
 
     private static Object approximate(LogicalType type, JsonNode value) {
@@ -149,14 +146,7 @@ final class JsonToRow {
         if (!value.canConvertToLong() || !value.canConvertToExactIntegral()) {
             return null;
         }
-        long number = value.longValue();
-        return switch (type.getTypeRoot()) {
-            case BIGINT -> number;
-            case INTEGER -> number == (int) number ? Integer.valueOf((int) number) : null;
-            case SMALLINT -> number == (short) number ? Short.valueOf((short) number) : null;
-            case TINYINT -> number == (byte) number ? Byte.valueOf((byte) number) : null;
-            default -> null;
-        };
+        return Numbers.whole(value.longValue(), type);
     }
 
     private static DecimalData decimal(DecimalType type, JsonNode number) {

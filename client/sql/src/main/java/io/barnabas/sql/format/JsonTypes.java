@@ -1,6 +1,8 @@
 package io.barnabas.sql.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NumericNode;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +12,7 @@ import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.BooleanType;
 import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.DoubleType;
+import org.apache.flink.table.types.logical.FloatType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
 import org.apache.flink.table.types.logical.NullType;
@@ -28,9 +31,17 @@ final class JsonTypes {
 
     /** The type of a field that has had no value so far. It merges with any other type. */
     static final LogicalType UNKNOWN = new NullType();
-    /** Numbers from the narrowest type to the widest. */
+
+    private static final LogicalType WHOLE = new DecimalType(DecimalType.MAX_PRECISION, 0);
+    /** Stands for a double that an amount could hold too, such as 0.30000000000000004. It becomes a DOUBLE. */
+    private static final LogicalType MEASURED = new FloatType();
+    /** Stands for an amount that a double would round. */
+    private static final LogicalType LONG_AMOUNT = new DecimalType(DecimalType.MAX_PRECISION, 1);
+    /** The types of numbers. The later of two is their common type. */
     private static final List<LogicalType> NUMBERS =
-            List.of(new BigIntType(), new DecimalType(DecimalType.MAX_PRECISION, 0), new DoubleType());
+            List.of(new BigIntType(), WHOLE, Numbers.AMOUNT, MEASURED, LONG_AMOUNT, new DoubleType());
+    /** A double with more digits after the point is a measurement. Others like it will be too long for an amount. */
+    private static final int MAX_AMOUNT_SCALE = 12;
     /** An object with more fields is probably a map with arbitrary keys. It is shown as text. */
     private static final int MAX_FIELDS = 1000;
     /** Deeper values are text. */
@@ -83,15 +94,24 @@ final class JsonTypes {
     }
 
     private static LogicalType ofNumber(JsonNode number) {
-        if (!number.isIntegralNumber()) {
+        if (((NumericNode) number).isNaN()) {
             return new DoubleType();
         }
-        if (number.canConvertToLong()) {
-            return new BigIntType();
+        BigDecimal value = number.decimalValue();
+        if (number.isIntegralNumber()) {
+            if (number.canConvertToLong()) {
+                return new BigIntType();
+            }
+            return value.precision() > DecimalType.MAX_PRECISION ? TEXT : WHOLE;
         }
-        return number.decimalValue().precision() > DecimalType.MAX_PRECISION
-                ? TEXT
-                : new DecimalType(DecimalType.MAX_PRECISION, 0);
+        boolean isAmount = Numbers.exactly(value, Numbers.AMOUNT) != null;
+        if (!Numbers.fitsDouble(value)) {
+            return isAmount ? LONG_AMOUNT : TEXT;
+        }
+        if (!isAmount) {
+            return new DoubleType();
+        }
+        return value.stripTrailingZeros().scale() > MAX_AMOUNT_SCALE ? MEASURED : Numbers.AMOUNT;
     }
 
     static LogicalType merge(LogicalType a, LogicalType b) {
@@ -133,10 +153,16 @@ final class JsonTypes {
         return fields;
     }
 
-    /** Replaces unknown types by text. A field that was always null or empty can hold anything. */
+    /** Replaces the types that only stand for others. A field that was always null or empty can hold anything. */
     static LogicalType complete(LogicalType type) {
         if (type.equals(UNKNOWN)) {
             return TEXT;
+        }
+        if (type.equals(MEASURED)) {
+            return new DoubleType();
+        }
+        if (type.equals(LONG_AMOUNT)) {
+            return Numbers.AMOUNT;
         }
         if (type instanceof ArrayType array) {
             return new ArrayType(complete(array.getElementType()));

@@ -130,11 +130,25 @@ final class ProtobufRows {
         if (written.size() > 1) {
             throw new UnfitValueException(MessageIndexes.ambiguity(indexes, written));
         }
-        return fields(table, ProtobufToJson.convert(table, written.get(0), input));
+        ObjectNode row = fields(table, ProtobufToJson.convert(table, written.get(0), input));
+        if (input.hasDroppedData()) {
+            // The decoder has passed over a field. This one takes its place, so that a copy can notice it.
+            row.put(unknownFields(table, written.get(0)), true);
+        }
+        return row;
+    }
+
+    /** Describes the fields that a record can have but the table lacks. No field has this text as its name. */
+    private static String unknownFields(Descriptor table, Descriptor writer) {
+        String names = writer.getFields().stream()
+                .filter(field -> table.findFieldByNumber(field.getNumber()) == null)
+                .map(FieldDescriptor::getName)
+                .collect(Collectors.joining(" or "));
+        return (names.isEmpty() ? "with an unknown number" : names) + " in " + writer.getName();
     }
 
     /** Converts a message from Protobuf's JSON format, which has other field names than the schema, and large numbers as text. */
-    private static JsonNode fields(Descriptor message, JsonNode json) {
+    private static ObjectNode fields(Descriptor message, JsonNode json) {
         ObjectNode row = JSON.objectNode();
         for (FieldDescriptor field : message.getFields()) {
             JsonNode value = json.get(field.getJsonName());

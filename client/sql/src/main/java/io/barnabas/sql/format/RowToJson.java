@@ -77,7 +77,7 @@ public final class RowToJson {
 
     private static JsonNode number(Number number) {
         if (number instanceof BigDecimal decimal) {
-            return JSON.numberNode(decimal);
+            return JSON.numberNode(Numbers.withoutFill(decimal));
         }
         // JSON has no infinite numbers. Jackson writes them as text.
         if (number instanceof Float single) {

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.apache.avro.Schema;
 import org.apache.flink.table.data.GenericRowData;
 import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.data.StringData;
 import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.types.Row;
 
@@ -40,7 +41,8 @@ public final class RowWriter {
         }
         List<String> names = format.row().getFieldNames();
         encoder = switch (format.kind()) {
-            case TEXT -> row -> row.isNullAt(0) ? null : row.getString(0).toBytes();
+            case TEXT ->
+                row -> columns[0].getFieldOrNull(row) instanceof StringData text ? text.toBytes() : row.getBinary(0);
             case JSON ->
                 row -> RowToJson.text(RowToJson.object(toRow.apply(row), names)).getBytes(StandardCharsets.UTF_8);
             case AVRO -> {

@@ -10,6 +10,7 @@ import io.barnabas.schema.serde.BinaryInput;
 import io.barnabas.schema.serde.RecordFormatException;
 import io.barnabas.schema.serde.SchemaPrefix;
 import java.io.IOException;
+import java.util.function.Consumer;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.RowType;
 
@@ -29,7 +30,7 @@ final class SchemaReader implements ValueReader {
     }
 
     @Override
-    public RowData read(byte[] value) throws IOException {
+    public RowData read(byte[] value, Consumer<JsonNode> inspector) throws IOException {
         if (!SchemaPrefix.isPresent(value)) {
             throw new IOException("it has no schema");
         }
@@ -45,7 +46,9 @@ final class SchemaReader implements ValueReader {
             throw new IOException("its schema " + id + " has the type " + writer.type());
         }
         try {
-            return JsonToRow.row(row, decode(writer, value));
+            JsonNode fields = decode(writer, value);
+            inspector.accept(fields);
+            return JsonToRow.row(row, fields);
         } catch (RecordFormatException e) {
             throw new IOException("it cannot be read with its schema " + id + ". " + e.getMessage(), e);
         }

@@ -2,6 +2,7 @@ package io.barnabas.sql.format;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import org.apache.flink.table.data.DecimalData;
 import org.apache.flink.table.data.StringData;
 import org.apache.flink.table.data.TimestampData;
 
@@ -15,6 +16,8 @@ public enum TimeForm {
     NANOSECONDS(1_000_000_000),
     /** Such as Python's {@code time.time()}. */
     FRACTIONAL_SECONDS(1),
+    /** The same in a field whose type is an amount. */
+    DECIMAL_SECONDS(1),
     /** A type of the schema. */
     TIMESTAMP(0);
 
@@ -43,6 +46,12 @@ public enum TimeForm {
             return TimeText.read(text.toString()) == null ? null : TEXT;
         } else if (value instanceof Double seconds) {
             return seconds >= MIN_SECONDS && seconds < MAX_SECONDS ? FRACTIONAL_SECONDS : null;
+        } else if (value instanceof DecimalData decimal && decimal.scale() == Numbers.AMOUNT.getScale()) {
+            BigDecimal seconds = decimal.toBigDecimal();
+            return of(seconds.doubleValue()) != null
+                            && seconds.stripTrailingZeros().scale() <= TimeText.MAX_DIGITS
+                    ? DECIMAL_SECONDS
+                    : null;
         } else if (value instanceof Long number) {
             for (TimeForm form : new TimeForm[] {SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS}) {
                 long seconds = number / form.unitsPerSecond;
@@ -63,8 +72,10 @@ public enum TimeForm {
         return switch (form) {
             case TIMESTAMP -> (TimestampData) value;
             case TEXT -> TimeText.read(value.toString());
-            case FRACTIONAL_SECONDS -> {
-                BigDecimal seconds = BigDecimal.valueOf((Double) value);
+            case FRACTIONAL_SECONDS, DECIMAL_SECONDS -> {
+                BigDecimal seconds = value instanceof DecimalData decimal
+                        ? decimal.toBigDecimal()
+                        : BigDecimal.valueOf((Double) value);
                 yield at(
                         seconds.longValue(),
                         seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue());
@@ -78,6 +89,10 @@ public enum TimeForm {
 
     private static TimestampData at(long seconds, long nanos) {
         return TimestampData.fromInstant(Instant.ofEpochSecond(seconds, nanos));
+    }
+
+    private static BigDecimal seconds(Instant time) {
+        return BigDecimal.valueOf(time.getNano(), 9).add(BigDecimal.valueOf(time.getEpochSecond()));
     }
 
     /** The digits of a second that a column needs for a value of this form: 3, 6 or 9. */
@@ -95,10 +110,9 @@ public enum TimeForm {
         return switch (this) {
             case TIMESTAMP -> time;
             case TEXT -> StringData.fromString(instant.toString());
-            case FRACTIONAL_SECONDS ->
-                BigDecimal.valueOf(instant.getNano(), 9)
-                        .add(BigDecimal.valueOf(instant.getEpochSecond()))
-                        .doubleValue();
+            case FRACTIONAL_SECONDS -> seconds(instant).doubleValue();
+            case DECIMAL_SECONDS ->
+                DecimalData.fromBigDecimal(seconds(instant), Numbers.AMOUNT.getPrecision(), Numbers.AMOUNT.getScale());
             default ->
                 Math.addExact(
                         Math.multiplyExact(instant.getEpochSecond(), unitsPerSecond),

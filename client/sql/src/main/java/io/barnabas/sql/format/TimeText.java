@@ -7,15 +7,28 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
+import java.util.Locale;
 import org.apache.flink.table.data.TimestampData;
 import org.apache.flink.table.types.logical.LocalZonedTimestampType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.TimestampType;
 
 /** Times as text, in the forms of ISO 8601 with a date and a time, and with a space instead of the T. */
-final class TimeText {
+public final class TimeText {
+    /** The most digits of a second that a time can have. */
+    static final int MAX_DIGITS = 9;
+
+    /** Java's own form of ISO 8601 lacks the offsets without a colon, such as +0000. */
+    private static final DateTimeFormatter WITHOUT_COLON = new DateTimeFormatterBuilder()
+            .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+            .appendOffset("+HHmm", "Z")
+            .toFormatter(Locale.ROOT)
+            .withResolverStyle(ResolverStyle.STRICT);
+
     private static final int MIN_LENGTH = "2026-01-01T00:00".length();
     private static final int YEAR_LENGTH = 4;
 
@@ -65,14 +78,21 @@ final class TimeText {
         }
     }
 
-    private static TemporalAccessor parse(String text) {
+    /** Whether a time has at most this many digits of a second. */
+    static boolean fits(TimestampData time, int digits) {
+        return time.toInstant().get(ChronoField.NANO_OF_SECOND) % (long) Math.pow(10, MAX_DIGITS - digits) == 0;
+    }
+
+    /** Returns a {@link ZonedDateTime} or a {@link LocalDateTime}, or null if the text is not a time. */
+    public static TemporalAccessor parse(String text) {
         // An exception for each text would take too long.
         if (text.length() < MIN_LENGTH || text.charAt(YEAR_LENGTH) != '-') {
             return null;
         }
+        char sign = text.charAt(text.length() - "+0000".length());
         try {
-            return DateTimeFormatter.ISO_DATE_TIME.parseBest(
-                    text.replace(' ', 'T'), ZonedDateTime::from, LocalDateTime::from);
+            return (sign == '+' || sign == '-' ? WITHOUT_COLON : DateTimeFormatter.ISO_DATE_TIME)
+                    .parseBest(text.replace(' ', 'T'), ZonedDateTime::from, LocalDateTime::from);
         } catch (DateTimeException e) {
             return null;
         }

@@ -17,6 +17,7 @@ import org.apache.flink.table.types.logical.DecimalType;
 import org.apache.flink.table.types.logical.LocalZonedTimestampType;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.LogicalTypeFamily;
+import org.apache.flink.table.types.logical.LogicalTypeRoot;
 import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.TimestampType;
 import org.apache.flink.table.types.logical.utils.LogicalTypeChecks;
@@ -66,8 +67,12 @@ public record TopicFormat(
 
     /** Values that are one text each. */
     public static TopicFormat text() {
-        return new TopicFormat(
-                Kind.TEXT, RowType.of(new LogicalType[] {JsonTypes.TEXT}, new String[] {TEXT_FIELD}), null);
+        return whole(JsonTypes.TEXT);
+    }
+
+    /** Values that are one column each, of text or bytes. */
+    static TopicFormat whole(LogicalType type) {
+        return new TopicFormat(Kind.TEXT, RowType.of(new LogicalType[] {type}, new String[] {TEXT_FIELD}), null);
     }
 
     /** JSON objects with declared fields. */
@@ -94,6 +99,11 @@ public record TopicFormat(
     public TopicFormat withColumns(RowType declared) {
         if (declared.equals(columns()) || (kind == Kind.AVRO && AvroTypes.hasColumns(row, declared))) {
             return this;
+        }
+        if (kind == Kind.TEXT
+                && declared.getFieldNames().equals(List.of(TEXT_FIELD))
+                && declared.getTypeAt(0).isAnyOf(LogicalTypeRoot.VARCHAR, LogicalTypeRoot.VARBINARY)) {
+            return whole(declared.getTypeAt(0));
         }
         Kind read =
                 switch (kind) {
@@ -152,8 +162,8 @@ public record TopicFormat(
     }
 
     /**
-     * Returns this format with the highest precision for decimals. Flink turns an overflowing decimal into NULL, and this way the writer
-     * sees it and can refuse it.
+     * Returns this format with the highest precision for decimals, as the targets in the saved plans of format version
+     * 1 have it. Flink's cast turns an overflowing decimal into NULL, and this way the writer can refuse it.
      */
     public TopicFormat withWideDecimals() {
         LogicalType wide = row.accept(new LogicalTypeDuplicator() {
@@ -162,7 +172,11 @@ public record TopicFormat(
                 return new DecimalType(type.isNullable(), DecimalType.MAX_PRECISION, type.getScale());
             }
         });
-        return new TopicFormat(kind, (RowType) wide, schema, message, time, timeDigits);
+        return withRow((RowType) wide);
+    }
+
+    TopicFormat withRow(RowType fields) {
+        return new TopicFormat(kind, fields, schema, message, time, timeDigits);
     }
 
     /** The columns of the table. They differ from the fields in the type of {@code ts}. */
@@ -195,7 +209,7 @@ public record TopicFormat(
         return switch (kind) {
             case JSON, JSON_SCHEMA -> new JsonReader(row);
             case AVRO, RETYPED_AVRO, PROTOBUF -> new SchemaReader(row, schema, message, schemas);
-            case TEXT -> new TextReader();
+            case TEXT -> new TextReader(row.getTypeAt(0).is(LogicalTypeRoot.VARBINARY));
         };
     }
 }

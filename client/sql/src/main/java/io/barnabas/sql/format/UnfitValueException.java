@@ -5,8 +5,8 @@ import org.apache.flink.runtime.throwable.ThrowableType;
 import org.apache.flink.table.types.logical.LogicalType;
 
 /**
- * A record is in its table's format, but cannot be converted to a correct row. This ends the statement, because results would be wrong
- * without the record. The message says how to fix it. Flink must not restart the job, which would read the same record.
+ * A value cannot be read, computed or written unchanged. This ends the statement, because its results would be wrong.
+ * The message says how to fix it. Flink must not restart the job, which would meet the same value.
  */
 @ThrowableAnnotation(ThrowableType.NonRecoverableError)
 public final class UnfitValueException extends RuntimeException {

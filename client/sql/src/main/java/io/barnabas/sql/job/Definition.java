@@ -1,5 +1,6 @@
 package io.barnabas.sql.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -28,11 +29,13 @@ import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
  * @param formats the format of each topic, with null for an empty one. A later sample of the records could have other
  *     columns.
  * @param topicIds the id of each topic, by its name
+ * @param isChecked whether the plan checks for overflow and matches columns by name. The first format version lacks it.
  */
 record Definition(
         @JsonProperty("plan") String plan,
         @JsonProperty("formats") Map<String, TopicFormat> formats,
-        @JsonProperty("topicIds") Map<String, String> topicIds) {
+        @JsonProperty("topicIds") Map<String, String> topicIds,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonProperty("isChecked") boolean isChecked) {
     private static final String FILE = "definition.json";
     private static final ObjectMapper JSON = new ObjectMapper()
             .registerModule(new SimpleModule()

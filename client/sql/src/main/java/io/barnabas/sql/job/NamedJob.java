@@ -37,7 +37,6 @@ public final class NamedJob {
     private final Path folder;
     private final Map<String, String> client;
     private final boolean skipsDeleted;
-    private final boolean skipsUnfit;
     private final Consumer<String> notices;
     /** Held until the process ends. */
     private final FileChannel lock;
@@ -48,19 +47,12 @@ public final class NamedJob {
      * @param jobs the folder that has a folder for each job
      * @throws IOException if another command runs the job
      */
-    public NamedJob(
-            String name,
-            Path jobs,
-            Map<String, String> client,
-            boolean skipsDeleted,
-            boolean skipsUnfit,
-            Consumer<String> notices)
+    public NamedJob(String name, Path jobs, Map<String, String> client, boolean skipsDeleted, Consumer<String> notices)
             throws IOException {
         this.name = name;
         this.folder = Files.createDirectories(jobs.resolve(name).toAbsolutePath());
         this.client = client;
         this.skipsDeleted = skipsDeleted;
-        this.skipsUnfit = skipsUnfit;
         this.notices = notices;
         lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (lock.tryLock() == null) {
@@ -73,7 +65,7 @@ public final class NamedJob {
     public JobSettings next() {
         String number = String.valueOf(started.size() + 1);
         return new JobSettings(
-                "_sql-job." + name + '.' + number, folder.resolve(number).toString(), skipsDeleted, skipsUnfit);
+                "_sql-job." + name + '.' + number, folder.resolve(number).toString(), skipsDeleted);
     }
 
     /** The formats that the topics had when the next INSERT first ran. */
@@ -90,10 +82,20 @@ public final class NamedJob {
         return all;
     }
 
+    /** Whether the next INSERT was saved in the first format version, whose plans have no checks. */
+    public boolean isOfFirstVersion() {
+        Definition first = definition(started.size() + 1);
+        return first != null && !first.isChecked();
+    }
+
     private Map<String, TopicFormat> formats(int number) {
+        Definition first = definition(number);
+        return first == null ? Map.of() : first.formats();
+    }
+
+    private Definition definition(int number) {
         try {
-            Definition first = Definition.read(folder.resolve(String.valueOf(number)));
-            return first == null ? Map.of() : first.formats();
+            return Definition.read(folder.resolve(String.valueOf(number)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -150,7 +152,7 @@ public final class NamedJob {
             throw refusal("it has run before, or runs elsewhere, and its checkpoints are not in " + next().folder());
         }
         ids.put(next().commitTopic(), id);
-        new Definition(plan, formats, ids).write(Path.of(next().folder()));
+        new Definition(plan, formats, ids, true).write(Path.of(next().folder()));
     }
 
     private void check(Definition first, String plan, CommitTopic commits) {

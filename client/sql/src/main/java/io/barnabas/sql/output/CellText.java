@@ -1,6 +1,7 @@
 package io.barnabas.sql.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.sql.format.Numbers;
 import io.barnabas.sql.format.RowToJson;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -25,7 +26,7 @@ final class CellText {
         } else if (value instanceof String text) {
             return escape(text);
         } else if (value instanceof BigDecimal number) {
-            return number.toPlainString();
+            return Numbers.text(number);
         }
         JsonNode json = RowToJson.value(value);
         return json.isContainerNode() ? RowToJson.text(json) : json.asText();

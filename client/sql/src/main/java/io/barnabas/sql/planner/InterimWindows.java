@@ -5,8 +5,6 @@ import org.apache.calcite.rel.convert.ConverterRule;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.tools.RuleSets;
 import org.apache.flink.configuration.ReadableConfig;
-import org.apache.flink.table.api.PlannerConfig;
-import org.apache.flink.table.planner.calcite.CalciteConfigBuilder;
 import org.apache.flink.table.planner.plan.nodes.FlinkConventions;
 import org.apache.flink.table.planner.plan.nodes.logical.FlinkLogicalAggregate;
 import org.apache.flink.table.planner.plan.optimize.program.FlinkChainedProgram;
@@ -20,7 +18,7 @@ import org.apache.flink.table.planner.plan.rules.physical.stream.StreamPhysicalW
  * Makes windows show interim results. Flink's operator for windows prints a result when the window has ended. Here, a window is a
  * group like any other: its result appears with the first record and changes with the next ones.
  */
-public final class InterimWindows {
+final class InterimWindows {
     private InterimWindows() {}
 
     private static final class WindowAsGroup extends StreamPhysicalGroupAggregateRule {
@@ -39,14 +37,14 @@ public final class InterimWindows {
         }
     }
 
-    /** The planner's settings for queries with interim results. */
-    public static PlannerConfig plannerConfig(ReadableConfig config) {
+    /** The optimizer's steps for queries with interim results. */
+    static FlinkChainedProgram<StreamOptimizeContext> program(ReadableConfig config) {
         FlinkChainedProgram<StreamOptimizeContext> program = FlinkStreamProgram.buildProgram(config);
         FlinkRuleSetProgram<StreamOptimizeContext> physical =
                 program.getFlinkRuleSetProgram(FlinkStreamProgram.PHYSICAL()).get();
         physical.remove(RuleSets.ofList(
                 StreamPhysicalGroupAggregateRule.INSTANCE(), StreamPhysicalWindowAggregateRule.INSTANCE()));
         physical.add(RuleSets.ofList(new WindowAsGroup()));
-        return new CalciteConfigBuilder().replaceStreamProgram(program).build();
+        return program;
     }
 }

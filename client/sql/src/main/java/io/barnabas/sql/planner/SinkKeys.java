@@ -3,39 +3,17 @@ package io.barnabas.sql.planner;
 import io.barnabas.sql.connector.TopicSink;
 import java.util.Optional;
 import org.apache.calcite.rel.RelNode;
-import org.apache.flink.configuration.ReadableConfig;
-import org.apache.flink.table.api.PlannerConfig;
-import org.apache.flink.table.planner.calcite.CalciteConfigBuilder;
 import org.apache.flink.table.planner.plan.metadata.FlinkRelMetadataQuery;
 import org.apache.flink.table.planner.plan.nodes.calcite.Sink;
 import org.apache.flink.table.planner.plan.nodes.physical.stream.StreamPhysicalRel;
-import org.apache.flink.table.planner.plan.optimize.program.BatchOptimizeContext;
-import org.apache.flink.table.planner.plan.optimize.program.FlinkBatchProgram;
-import org.apache.flink.table.planner.plan.optimize.program.FlinkChainedProgram;
-import org.apache.flink.table.planner.plan.optimize.program.FlinkStreamProgram;
-import org.apache.flink.table.planner.plan.optimize.program.StreamOptimizeContext;
 import org.apache.flink.table.planner.plan.utils.ChangelogPlanUtils;
 import org.apache.flink.table.planner.plan.utils.UpsertKeyUtil;
 
 /** Gives the target of an INSERT the key that the planner derives for the query's rows. Topics declare no primary key. */
-public final class SinkKeys {
-    private static final String STEP = "sink_keys";
-
+final class SinkKeys {
     private SinkKeys() {}
 
-    /** The planner's settings for statements with final results. */
-    public static PlannerConfig plannerConfig(ReadableConfig config) {
-        FlinkChainedProgram<StreamOptimizeContext> stream = FlinkStreamProgram.buildProgram(config);
-        stream.addLast(STEP, (root, context) -> setKey(root));
-        FlinkChainedProgram<BatchOptimizeContext> batch = FlinkBatchProgram.buildProgram(config);
-        batch.addLast(STEP, (root, context) -> setKey(root));
-        return new CalciteConfigBuilder()
-                .replaceStreamProgram(stream)
-                .replaceBatchProgram(batch)
-                .build();
-    }
-
-    private static RelNode setKey(RelNode root) {
+    static RelNode setKey(RelNode root) {
         if (root instanceof Sink sink && sink.tableSink() instanceof TopicSink topic) {
             FlinkRelMetadataQuery metadata =
                     FlinkRelMetadataQuery.reuseOrCreate(root.getCluster().getMetadataQuery());
@@ -47,7 +25,7 @@ public final class SinkKeys {
                     && query instanceof StreamPhysicalRel stream
                     && !ChangelogPlanUtils.isInsertOnly(stream)) {
                 throw new IllegalArgumentException("The query changes earlier rows, but has no key to say which."
-                        + " Select all columns of its GROUP BY unchanged, with the types that the target has."
+                        + " Select all columns of its GROUP BY unchanged."
                         + " Or use a window, an inner join or --until-now");
             }
             key.ifPresent(topic::setKey);

@@ -8,13 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.barnabas.sql.connector.ConnectorSettings;
 import io.barnabas.sql.format.Registry;
 import io.barnabas.sql.format.TopicFormat;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.apache.flink.table.api.DataTypes;
 import org.apache.flink.table.api.Schema;
 import org.apache.flink.table.catalog.CatalogTable;
@@ -31,36 +28,6 @@ import org.apache.flink.table.types.logical.RowType;
 import org.junit.jupiter.api.Test;
 
 class TopicCatalogTest {
-    private static final class FakeTopics implements Topics {
-        final Map<String, List<byte[]>> values = new TreeMap<>();
-        final List<String> sampled = new ArrayList<>();
-
-        void add(String topic, String value) {
-            values.computeIfAbsent(topic, name -> new ArrayList<>()).add(value.getBytes(StandardCharsets.UTF_8));
-        }
-
-        @Override
-        public Set<String> names() {
-            return values.keySet();
-        }
-
-        @Override
-        public List<byte[]> sample(String topic) {
-            sampled.add(topic);
-            return List.copyOf(values.get(topic));
-        }
-
-        @Override
-        public void create(String topic) {
-            values.put(topic, new ArrayList<>());
-        }
-
-        @Override
-        public void close() {
-            values.clear();
-        }
-    }
-
     private final FakeTopics topics = new FakeTopics();
     private final TopicCatalog catalog = new TopicCatalog(
             topics,
@@ -69,7 +36,9 @@ class TopicCatalogTest {
                     new Registry(Map.of("schema.registry.url", "http://127.0.0.1:1"), Duration.ZERO, false),
                     ConnectorSettings.Start.BEGINNING,
                     false,
-                    Duration.ZERO),
+                    false,
+                    Duration.ZERO,
+                    null),
             Duration.ofSeconds(90));
 
     private static ObjectPath path(String topic) {

@@ -49,7 +49,7 @@ class FormatDetectorTest {
 
         // Then
         assertEquals(
-                "ROW<`a` DOUBLE, `b` STRING, `c` ARRAY<DOUBLE>, `d` ROW<`x` STRING, `z` DECIMAL(38, 0)>, "
+                "ROW<`a` DECIMAL(38, 18), `b` STRING, `c` ARRAY<DECIMAL(38, 18)>, `d` ROW<`x` STRING, `z` DECIMAL(38, 0)>, "
                         + "`f` STRING, `e` BIGINT>",
                 format.columns().asSummaryString());
     }
@@ -61,14 +61,14 @@ class FormatDetectorTest {
 
         // When
         RowData row =
-                reader.read(bytes("{\"name\": {\"first\": \"b\"}, \"new\": 1}").get(0));
+                reader.read(bytes("{\"name\": {\"first\": \"b\"}, \"new\": 1}").get(0), fields -> {});
 
         // Then
         assertTrue(row.isNullAt(0));
         assertEquals("{\"first\":\"b\"}", row.getString(1).toString());
         assertThrows(
                 UnfitValueException.class,
-                () -> reader.read(bytes("{\"count\": \"many\"}").get(0)));
+                () -> reader.read(bytes("{\"count\": \"many\"}").get(0), fields -> {}));
     }
 
     @Test
@@ -91,11 +91,25 @@ class FormatDetectorTest {
 
         // When
         IOException failure = assertThrows(IOException.class, () -> format.newReader(NO_REGISTRY)
-                .read(bytes("[1]").get(0)));
+                .read(bytes("[1]").get(0), fields -> {}));
 
         // Then
         assertEquals("ROW<`a` BIGINT>", format.columns().asSummaryString());
         assertEquals("it is not a JSON object", failure.getMessage());
+    }
+
+    @Test
+    void shouldNotReplaceBytesThatAreNoText() throws IOException {
+        // Given
+        SampleTopic topic = new SampleTopic();
+        byte[] latin = "Müller".getBytes(StandardCharsets.ISO_8859_1);
+        topic.values.addAll(List.of(latin, SampleTopic.bytes("Meier")));
+
+        // Then
+        assertThrows(IOException.class, () -> topic.read(latin));
+        topic.values.add(latin);
+        assertEquals("ROW<text BYTES>", topic.columns());
+        assertArrayEquals(latin, topic.write(topic.read(latin)));
     }
 
     @Test
@@ -157,7 +171,7 @@ class FormatDetectorTest {
             ValueReader reader = topic.format().newReader(id -> id.id() == 1 ? topic.byId(id) : failure.apply(id));
 
             // Then
-            assertThrows(SchemaRegistryException.class, () -> reader.read(newer));
+            assertThrows(SchemaRegistryException.class, () -> reader.read(newer, fields -> {}));
             assertThrows(
                     IOException.class, () -> new FormatDetector(failure, Map.of()).detect(topic.values, id -> null));
         }
@@ -169,8 +183,7 @@ class FormatDetectorTest {
         assertEquals(TimeForm.MILLISECONDS, detect("{\"ts\": 1767225600000}").time());
         assertEquals(
                 TimeForm.NANOSECONDS, detect("{\"ts\": 1767225600000000000}").time());
-        assertEquals(
-                TimeForm.FRACTIONAL_SECONDS, detect("{\"ts\": 1767225600.25}").time());
+        assertEquals(TimeForm.DECIMAL_SECONDS, detect("{\"ts\": 1767225600.25}").time());
         assertEquals(
                 TimeForm.TIMESTAMP, detect("{\"ts\": \"2026-01-01T00:00:00Z\"}").time());
         assertEquals(

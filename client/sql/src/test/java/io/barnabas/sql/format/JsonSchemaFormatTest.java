@@ -2,6 +2,7 @@ package io.barnabas.sql.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
@@ -36,14 +37,27 @@ class JsonSchemaFormatTest {
         // Then
         assertEquals(
                 "ROW<at TIMESTAMP_LTZ(9), day DATE, geo ROW<zip BIGINT>, level BIGINT, counts MAP<STRING, BIGINT>,"
-                        + " children ARRAY<STRING>, any STRING, n DOUBLE>",
+                        + " children ARRAY<STRING>, any STRING, n DECIMAL(38, 18)>",
                 topic.columns());
         assertEquals(
                 "{'at':'1969-12-31T23:30:00.000001Z','day':'1900-01-31','geo':{'zip':1},'level':null,'counts':{'a':2},"
                         + "'children':null,'any':'true','n':null}",
                 topic.json(first));
-        assertEquals(1.0, topic.read(last).getDouble(7));
+        assertTrue(topic.json(last).endsWith("'n':1.0}"), topic.json(last));
         assertFalse(RowWriter.canWrite(topic.format()));
+    }
+
+    @Test
+    void shouldTellAmountsFromMeasurementsByTheRecords() throws IOException {
+        // Given
+        int id = topic.register(SchemaType.JSON, "{'properties':{'price':{'type':'number'},'p':{'type':'number'}}}");
+
+        // When
+        byte[] value = topic.add(id, SampleTopic.bytes("{'price':1234567890123456.78,'p':1e-300,'note':'a'}"));
+
+        // Then
+        assertEquals("{'price':1234567890123456.78,'p':1.0E-300}", topic.json(value));
+        assertEquals("note", topic.unknownField(value));
     }
 
     @Test

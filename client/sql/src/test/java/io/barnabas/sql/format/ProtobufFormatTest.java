@@ -2,6 +2,7 @@ package io.barnabas.sql.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,6 +33,20 @@ class ProtobufFormatTest {
         bytes.write(position == 0 ? new byte[] {0} : new byte[] {2, (byte) (2 * position)});
         message.build().writeTo(bytes);
         return topic.add(id, bytes.toByteArray());
+    }
+
+    @Test
+    void shouldFindAFieldOfALaterVersion() throws Exception {
+        // Given
+        add(topic.register(SchemaType.PROTOBUF, "syntax = 'proto3'; message M { int32 a = 1; }"), 0, "a: 1");
+        int later = topic.register(SchemaType.PROTOBUF, "syntax = 'proto3'; message M { int32 a = 1; int32 b = 2; }");
+        byte[] without = add(later, 0, "a: 1");
+        byte[] with = add(later, 0, "b: 1");
+        topic.values.subList(1, 3).clear();
+
+        // Then
+        assertNull(topic.unknownField(without));
+        assertEquals("b in M", topic.unknownField(with));
     }
 
     @Test
@@ -147,7 +162,8 @@ class ProtobufFormatTest {
         topic.settings.put("protobuf.message.0.1", "Order.Payment");
         assertEquals("{'paid':50}", topic.json(either));
         TopicFormat resumed = ofJob.withMoreSettings(topic.settings);
-        assertEquals(50, resumed.newReader(topic::byId).read(either).getInt(0));
+        assertEquals(
+                50, resumed.newReader(topic::byId).read(either, fields -> {}).getInt(0));
     }
 
     @Test

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.conversion.DataStructureConverter;
 import org.apache.flink.table.data.conversion.DataStructureConverters;
@@ -80,7 +82,16 @@ final class SampleTopic {
     }
 
     RowData read(byte[] value) throws IOException {
-        return format().newReader(this::byId).read(value);
+        return format().newReader(this::byId).read(value, fields -> {});
+    }
+
+    /** The field that a copy of all columns would lack, or null. */
+    String unknownField(byte[] value) throws IOException {
+        TopicFormat format = format();
+        AtomicReference<String> field = new AtomicReference<>();
+        format.newReader(this::byId)
+                .read(value, fields -> field.set(new Losses(true, Set.of()).unknownField(format.row(), fields)));
+        return field.get();
     }
 
     byte[] write(RowData row) throws IOException {

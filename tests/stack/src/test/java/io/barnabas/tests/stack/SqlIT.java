@@ -193,6 +193,7 @@ class SqlIT {
             // When
             RunningProcess query = sql(
                     stack,
+                    "--skip-unfit",
                     "--max-rows",
                     "2",
                     "SELECT window_start, page, COUNT(*) FROM TABLE(TUMBLE(TABLE clicks, DESCRIPTOR(ts), INTERVAL '1' MINUTE))"
@@ -306,7 +307,7 @@ class SqlIT {
             try (RunningProcess insert =
                     sql(stack, "--until-now", "INSERT INTO events SELECT made, 100.00 FROM orders")) {
                 assertEquals(1, insert.awaitExit(LIMIT), insert::transcript);
-                assertTrue(insert.transcript().contains("100.00 in the field price"), insert::transcript);
+                assertTrue(insert.transcript().contains("100.00 does not fit"), insert::transcript);
             }
         }
     }
@@ -336,7 +337,33 @@ class SqlIT {
                     "offset 2500 of partition 0 of prices cannot be read. The value 10.5");
             assertEquals(List.of("{\"total\":50000.50}"), succeed(stack, declare.formatted("DECIMAL(10, 2)") + sum));
             assertFails(stack, "CREATE TABLE prices AS SELECT 1 AS price", "already has records");
+
+            // When: the target has another order, and an unknown field and a text are outside the sample
+            try (KafkaProducer<byte[], byte[]> producer = producer(stack, Map.of())) {
+                String payment = "{'payer':'ann','payee':'bob','geo':{'x':1,'y':2},'amount':1234567890123456.78%s}";
+                for (int i = 0; i < 5_000; i++) {
+                    producer.send(
+                            json("payments", i == 2_500 ? "text" : payment.formatted(i == 2_400 ? ",'tip':1" : "")));
+                }
+                producer.send(json("archive", "{'payee':'bob','amount':1,'geo':{'y':2,'x':1},'payer':'ann'}"));
+            }
+            String copy = "-- all of it\nINSERT INTO %s SELECT * FROM payments";
+
+            // Then
+            assertFails(stack, copy.formatted("first"), "offset 2400 of partition 0 of payments has the field tip");
+            try (RunningProcess insert = sql(stack, "--until-now", "--skip-unfit", copy.formatted("archive"))) {
+                assertEquals(0, insert.awaitExit(LIMIT), insert::transcript);
+                assertTrue(insert.said("Skipped records of payments: 1."), insert::transcript);
+                assertTrue(insert.said("without an unknown field: 1."), insert::transcript);
+            }
+            assertEquals(
+                    List.of("{\"payer\":\"ann\",\"x\":1,\"total\":6171604882727160444.22}"),
+                    succeed(stack, "SELECT payer, geo.x, SUM(amount) AS total FROM archive GROUP BY payer, geo.x"));
         }
+    }
+
+    private static ProducerRecord<byte[], byte[]> json(String topic, String value) {
+        return new ProducerRecord<>(topic, 0, null, value.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 
     /** The standard error of a command, without the notice that a busy machine can cause. */
@@ -417,7 +444,7 @@ class SqlIT {
             for (long time : new long[] {startMs, startMs + MINUTE_MS}) {
                 producer.send(new ProducerRecord<>("clicks", 0, time, null, "{\"page\": \"/home\"}"));
             }
-            // A record that is not JSON does not end the query.
+            // A record that is not JSON ends a query without --skip-unfit.
             producer.send(new ProducerRecord<>("clicks", 0, startMs, null, "/home"));
         }
     }

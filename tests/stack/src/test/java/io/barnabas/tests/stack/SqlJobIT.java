@@ -8,6 +8,9 @@ import io.barnabas.tests.integration.Help;
 import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.RunningProcess;
 import java.io.File;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +33,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -252,6 +256,35 @@ class SqlJobIT {
 
         // Then
         awaitValues(second, "big", "{'id':0}", "{'id':-2}", "{'id':-3}");
+    }
+
+    @Test
+    void shouldRunAJobOfTheFirstFormatVersionWithItsSavedPlan() throws Exception {
+        // Given: a job that format version 1 has saved. A new one would be refused, because it swaps two columns.
+        create("_sql-job.old.1", 1);
+        String definition;
+        try (InputStream saved = getClass().getResourceAsStream("/sql-job-version-1.json")) {
+            definition = new String(saved.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        for (TopicListing topic : admin.listTopics().listings().get()) {
+            definition =
+                    definition.replace("ID of " + topic.name(), topic.topicId().toString());
+        }
+        Files.writeString(Files.createDirectories(work.resolve("old/1")).resolve("definition.json"), definition);
+        producer.send(new ProducerRecord<>("parcels", json("{'parcel':1000,'id':7}")))
+                .get();
+
+        // When
+        RunningProcess job = sql(
+                "--job",
+                "old",
+                "--job-dir",
+                work.toString(),
+                "INSERT INTO unpaid SELECT parcel + 1 AS parcel, id FROM parcels WHERE parcel = 1000");
+
+        // Then
+        awaitValues(job, "unpaid", "{'id':1001,'parcel':7}");
+        job.awaitLine("its arithmetic and casts are not checked", LIMIT);
     }
 
     private void awaitValues(RunningProcess job, String target, String... values) {

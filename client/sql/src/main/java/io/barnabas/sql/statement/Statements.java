@@ -1,21 +1,23 @@
-package io.barnabas.sql;
+package io.barnabas.sql.statement;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.flink.table.api.SqlParserEOFException;
+import org.apache.flink.table.api.SqlParserException;
 
 /** Splits a text into SQL statements. */
-final class Statements {
+public final class Statements {
     private Statements() {}
 
     /**
-     * The statements of a text, without the semicolons between them. Spaces and line ends replace the text before a statement, so
-     * that positions in error messages are those of the whole text.
+     * The statements of a text, without the semicolons between them. Spaces and line ends replace the text before a
+     * statement, so that positions in error messages are those of the whole text.
      */
-    static List<String> split(String text) {
-        List<String> statements = new ArrayList<>();
+    public static List<Statement> split(String text) {
+        List<Statement> statements = new ArrayList<>();
         int start = 0;
         for (int i = 0; i < text.length(); i = skip(text, i)) {
-            if (text.charAt(i) == ';') {
+            if (text.charAt(i) == ';' && !continues(text.substring(start, i + 1))) {
                 add(statements, text, start, i);
                 start = i + 1;
             }
@@ -25,20 +27,30 @@ final class Statements {
     }
 
     /** Whether a text ends with a complete statement. */
-    static boolean isComplete(String text) {
+    public static boolean isComplete(String text) {
         int end = 0;
         for (int i = 0; i < text.length(); i = skip(text, i)) {
-            if (text.charAt(i) == ';') {
+            if (text.charAt(i) == ';' && !continues(text.substring(end, i + 1))) {
                 end = i + 1;
             }
         }
         return end > 0 && isBlank(text.substring(end));
     }
 
-    private static void add(List<String> statements, String text, int start, int end) {
+    /** Whether the parser expects more after the semicolon at the end of a text, as it does inside a statement set. */
+    private static boolean continues(String text) {
+        try {
+            new Statement(text).tree();
+            return false;
+        } catch (SqlParserException e) {
+            return e instanceof SqlParserEOFException;
+        }
+    }
+
+    private static void add(List<Statement> statements, String text, int start, int end) {
         String statement = text.substring(start, end);
         if (!isBlank(statement)) {
-            statements.add(text.substring(0, start).replaceAll("[^\n]", " ") + statement);
+            statements.add(new Statement(text.substring(0, start).replaceAll("[^\n]", " ") + statement));
         }
     }
 

@@ -1,4 +1,4 @@
-package io.barnabas.sql;
+package io.barnabas.sql.statement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,13 +8,32 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StatementsTest {
+    private static List<String> split(String text) {
+        return Statements.split(text).stream().map(Statement::text).toList();
+    }
+
+    @Test
+    void shouldKeepAStatementSetTogether() {
+        // Given
+        String open = "EXECUTE STATEMENT SET BEGIN INSERT INTO a SELECT CASE WHEN x THEN 1 END FROM b;";
+        String set = open + " INSERT INTO c SELECT * FROM d; END";
+
+        // Then
+        assertEquals(
+                List.of(set, "SELECT 1"),
+                split(set + "; SELECT 1").stream().map(String::strip).toList());
+        assertEquals(2, new Statement(set).inserts().size());
+        assertFalse(Statements.isComplete(open));
+        assertTrue(Statements.isComplete(set + ";"));
+    }
+
     @Test
     void shouldSplitAtSemicolonsOutsideOfQuotesAndComments() {
         // Given
         String text = "SELECT ';' FROM `a;b`; -- c;d\n/* ; */ SELECT 2;\n-- end";
 
         // When
-        List<String> statements = Statements.split(text);
+        List<String> statements = split(text);
 
         // Then
         assertEquals(
@@ -24,7 +43,7 @@ class StatementsTest {
 
     @Test
     void shouldKeepThePositionsOfTheWholeText() {
-        assertEquals(List.of("a", "  \n b"), Statements.split("a;\n b"));
+        assertEquals(List.of("a", "  \n b"), split("a;\n b"));
     }
 
     @Test
