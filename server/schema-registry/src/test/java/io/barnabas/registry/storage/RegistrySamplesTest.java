@@ -72,7 +72,7 @@ class RegistrySamplesTest {
         // Records in other topics name their schema by this id, which is derived and not stored.
         assertEquals(
                 UUID.fromString("ef524ea1-b91e-7317-3d93-8ade36c1db32"),
-                version(ORDERS, 1).guid());
+                version(ORDERS, 1).guids().current());
     }
 
     @Test
