@@ -211,4 +211,24 @@ class IdentifierDialogueTest extends Dialogues {
 
         assertEquals("8", field("id", "POST", "/subjects/b/versions", part(2)));
     }
+
+    /** The requests with which the readers of Barnabas find a schema and the context of its references. */
+    @Test
+    void shouldNameTheContextInWhichASubjectHasAnId() throws Exception {
+        register("p", part(1));
+        register("users-value", USES_PART);
+        register(":.eu:p", part(2));
+        register(":.eu:payments-value", USES_PART);
+        send("DELETE", "/subjects/:.eu:payments-value", "");
+
+        play(
+                """
+                GET /schemas/ids/2?subject=payments-value&format=resolved
+                  200 ...{"schema":"[{`type`:`fixed`,`name`:`P`,`size`:2}]"}
+                GET /schemas/ids/2/versions?deleted=true&subject=payments-value
+                  200 [{"subject":":.eu:payments-value","version":1}]
+                GET /schemas/ids/2/versions?deleted=true&subject=dead-letters-value
+                  200 [{"subject":"users-value","version":1}]
+                """);
+    }
 }
