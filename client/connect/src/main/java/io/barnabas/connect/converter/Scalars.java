@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Date;
 import java.util.function.Function;
@@ -55,8 +56,6 @@ public final class Scalars {
     /** A normal double gives back every number with so many digits. */
     private static final int SAFE_DOUBLE_DIGITS = 15;
 
-    private static final int NANOS_PER_MILLI = 1_000_000;
-
     private Scalars() {}
 
     /**
@@ -88,7 +87,7 @@ public final class Scalars {
                 type.optional().build(),
                 (schema, json, reading) -> Mapping.attempt(expected, reading, () -> {
                     Instant time = reader.apply(json);
-                    if (time.getNano() % NANOS_PER_MILLI != 0) {
+                    if (!time.equals(time.truncatedTo(ChronoUnit.MILLIS))) {
                         reading.leaveOut(Loss.BELOW_MILLISECOND);
                     }
                     return Date.from(time);

@@ -76,7 +76,15 @@ public final class RandomValues {
     public double anyDouble() {
         return switch (below(4)) {
             case 0 ->
-                oneOf(List.of(-0.0, 1.5, 1.0 / 300, 2e23, 0x1p-44, Double.MIN_VALUE, Double.MAX_VALUE, Double.NaN));
+                oneOf(List.of(
+                        -0.0,
+                        1.5,
+                        1.0 / 300,
+                        Double.parseDouble("2e23"),
+                        0x1p-44,
+                        Double.MIN_VALUE,
+                        Double.MAX_VALUE,
+                        Double.NaN));
             case 1 -> Math.scalb(1.0, below(2100) - 1074);
             case 2 -> random.nextDouble();
             default -> Double.longBitsToDouble(random.nextLong());
