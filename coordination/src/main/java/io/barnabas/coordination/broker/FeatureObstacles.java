@@ -1,5 +1,6 @@
 package io.barnabas.coordination.broker;
 
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.coordination.store.ClusterView;
 import io.barnabas.coordination.store.MetadataStore;
 import io.barnabas.coordination.store.MetadataStore.Node;
@@ -59,6 +60,7 @@ final class FeatureObstacles {
             addForAll("broker " + id + " runs Apache Kafka");
             return;
         }
+        newerProfile(id, profile).ifPresent(reason -> addForAll("broker " + id + " " + reason));
         List<String> served = features(id, profile);
         for (String feature : features) {
             if (!served.contains(feature)) {
@@ -74,6 +76,16 @@ final class FeatureObstacles {
     static boolean isOurs(Node registration, Optional<Node> profile) {
         return profile.isPresent()
                 && profile.get().stat().mzxid() >= registration.stat().czxid();
+    }
+
+    /** Says that the features of a broker are unknown, if a newer release has written its profile. */
+    static Optional<String> newerProfile(int id, Optional<Node> profile) {
+        try {
+            profile.ifPresent(node -> Unreadable.skipUnlessNewer(() -> BrokerProfileZNode.features(id, node.data())));
+            return Optional.empty();
+        } catch (NewerFormatException e) {
+            return Optional.of("has a profile of a newer release");
+        }
     }
 
     static List<String> features(int id, Optional<Node> profile) {

@@ -180,10 +180,11 @@ final class StoreEncryptionRules implements EncryptionRules {
         if (FeatureObstacles.features(id, profile).contains(FEATURE)) {
             return Optional.empty();
         }
-        return Optional.of(
-                registration.isPresent()
-                        ? "has no master key"
-                        : "is down, and was not last seen as a Barnabas broker with a master key");
+        return FeatureObstacles.newerProfile(id, profile)
+                .or(() -> Optional.of(
+                        registration.isPresent()
+                                ? "has no master key"
+                                : "is down, and was not last seen as a Barnabas broker with a master key"));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.zookeeper;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
@@ -9,12 +10,15 @@ import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.concurrent.Futures;
 import io.barnabas.coordination.ConfigStore;
+import io.barnabas.coordination.CoordinationException;
 import io.barnabas.coordination.broker.StoreConfigStore;
+import io.barnabas.coordination.broker.StoreErasureStore;
 import io.barnabas.coordination.store.MetadataStoreException;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
 import io.barnabas.coordination.store.StoreFutures;
 import io.barnabas.coordination.znode.AclZNode;
 import io.barnabas.coordination.znode.ConfigZNode;
+import io.barnabas.coordination.znode.MasterKeyZNode;
 import io.barnabas.metadata.ConfigEntity;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Reads all settings, quotas, users and ACLs with the broker's decoders, and notes the invalid znodes instead of failing. Blocks. */
 final class SettingsScan {
@@ -36,6 +41,7 @@ final class SettingsScan {
     final Set<AclBinding> ineffectiveDenials = ConcurrentHashMap.newKeySet();
 
     private final ZooKeeperMetadataStore store;
+    private volatile @Nullable NewerFormatException newer;
 
     private SettingsScan(ZooKeeperMetadataStore store) {
         this.store = store;
@@ -57,7 +63,30 @@ final class SettingsScan {
             scan.readAcls(type, PatternType.LITERAL);
             scan.readAcls(type, PatternType.PREFIXED);
         }
+        scan.readOwnZnodes();
+        if (scan.newer != null) {
+            throw new CoordinationException("A broker of this release would not start. " + scan.newer.getMessage());
+        }
         return scan;
+    }
+
+    /** Reads the other znodes without which a broker does not start, only to see whether they are of a newer release. */
+    private void readOwnZnodes() {
+        StoreErasureStore erasures = new StoreErasureStore(store);
+        CompletableFuture<?> masterKey =
+                store.get(MasterKeyZNode.PATH).thenApply(node -> MasterKeyZNode.decode(node.data()));
+        for (CompletableFuture<?> read : List.of(masterKey, erasures.all(), erasures.finished())) {
+            store.await(read.exceptionally(thrown -> {
+                noteNewer(thrown);
+                return null;
+            }));
+        }
+    }
+
+    private void noteNewer(Throwable thrown) {
+        if (Futures.cause(thrown) instanceof NewerFormatException format) {
+            newer = format;
+        }
     }
 
     /** Reads the znode itself, because a {@link ConfigStore} hides that quotas are invalid. */
@@ -100,6 +129,7 @@ final class SettingsScan {
 
     private CompletableFuture<Void> onFailure(String path, Throwable thrown) {
         if (Futures.cause(thrown) instanceof IllegalArgumentException) {
+            noteNewer(thrown);
             invalid.add(path);
         } else if (MetadataStoreException.codeOf(thrown) != Code.NO_NODE) {
             return CompletableFuture.failedFuture(thrown);

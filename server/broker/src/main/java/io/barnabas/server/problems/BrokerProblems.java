@@ -339,7 +339,8 @@ public final class BrokerProblems {
         DescribedProblem postponed = problem(
                 ProblemKind.POSTPONED_LOGS,
                 "They are offline and unchanged, so do not delete them. The broker tries again every few seconds."
-                        + " Restore the master key or the access to Vault, or free disk space. To list the logs:",
+                        + " Restore the master key or the access to Vault, free disk space, or run the newer release that"
+                        + " wrote them. To list the logs with their reasons:",
                 "bin/kafka-encryption.sh --bootstrap-server HOST:PORT --status");
         DescribedProblem otherId = problem(
                 ProblemKind.OTHER_TOPIC_ID,

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.common.NewerFormatException;
 import io.barnabas.registry.model.Content;
 import io.barnabas.registry.model.Contract;
 import io.barnabas.registry.model.Guids;
@@ -69,7 +70,17 @@ final class RecordReader {
                 : Subject.GLOBAL;
         int version = parsedKey.path("version").asInt();
         switch (type) {
-            case "SCHEMA" -> applySchema(subject, version, fields);
+            case "SCHEMA" -> {
+                if (fields != null && fields.path("id").isInt()) {
+                    // Messages can have this id even if the rest of the record cannot be read.
+                    state.reserveIds(subject.context(), fields.path("id").intValue());
+                }
+                int magic = parsedKey.path("magic").asInt();
+                if (magic > 1) {
+                    throw new NewerFormatException("it", magic);
+                }
+                applySchema(subject, version, fields);
+            }
             case "CONFIG" -> state.setConfig(subject, fields);
             case "MODE" -> state.setMode(subject, fields == null ? null : mode(fields));
             case "DELETE_SUBJECT" -> {

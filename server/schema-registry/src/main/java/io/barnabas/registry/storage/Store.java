@@ -104,7 +104,7 @@ public final class Store implements AutoCloseable {
             } catch (IllegalArgumentException e) {
                 String end = logLimit.admit();
                 if (end != null) {
-                    LOG.warn("Ignoring the invalid record {}: {}{}", record, e.getMessage(), end);
+                    LOG.warn("Ignoring the record {}: {}{}", record, e.getMessage(), end);
                 }
             }
         }

@@ -202,6 +202,13 @@ class IdentifierDialogueTest extends Dialogues {
     }
 
     @Test
+    void shouldNotGiveOutTheIdOfARecordThatItCannotRead() throws Exception {
+        topic.writeSchema("a", 7, "'renamed':'`int`'");
+
+        assertEquals("8", field("id", "POST", "/subjects/b/versions", part(2)));
+    }
+
+    @Test
     void shouldReserveAnIdThatAnotherRegistryHasRemoved() throws Exception {
         topic.writeSchema("a", 7, part(1));
         topic.writeSchema("a", 7, null);

@@ -32,6 +32,10 @@ public final class SegmentKey {
     /** The size of the header, by which the file is larger than its segment. */
     public static final int HEADER_BYTES = Long.BYTES + KeyWrap.WRAPPED_BYTES + Integer.BYTES;
 
+    private static final String FLIPPED_VERSION =
+            " But its checksum is that of version 0, so its eighth byte is probably"
+                    + " damaged. Setting that byte to 0 repairs it.";
+
     private static final int BLOCK_BYTES = 16;
     /** The most bytes for one call of the cipher. The JIT compiles the cipher early only if it is called often. */
     private static final int PIECE_BYTES = 16 * 1024;
@@ -94,10 +98,13 @@ public final class SegmentKey {
         // Before the size and the checksum, which a newer header may have elsewhere. A torn header has zeros, not a
         // version.
         long version = header.getLong(0) ^ MAGIC;
-        if (version > 0 && version <= 0xff) {
-            throw new KeyUnavailableException(new NewerFormatException(name, version));
-        }
         int end = HEADER_BYTES - Integer.BYTES;
+        if (version > 0 && version <= 0xff) {
+            NewerFormatException newer = new NewerFormatException(name, version);
+            boolean isFlipped =
+                    header.getInt(end) == checksum(header.putLong(0, MAGIC).array());
+            throw new KeyUnavailableException(newer.getMessage() + (isFlipped ? FLIPPED_VERSION : ""), newer);
+        }
         if (header.hasRemaining() || version != 0 || header.getInt(end) != checksum(header.array())) {
             return null;
         }

@@ -186,7 +186,10 @@ class EncryptedLogTest {
 
         // Then
         assertEquals(
-                file + " has format version 2, which needs a newer release of Barnabas.",
+                file + " has format version 2, which needs a newer release of Barnabas."
+                        + (name.endsWith(".log")
+                                ? " But its checksum is that of version 0, so its eighth byte is probably damaged. Setting that byte to 0 repairs it."
+                                : ""),
                 logs.manager.loading().postponed().get(TP));
         assertEquals(before, RewrittenLogs.files(file.getParent()));
     }

@@ -43,6 +43,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the ACLs of znodes with those that Apache Kafka 3.9 sets. */
 @Tag("slow")
@@ -137,6 +139,29 @@ class ZnodeAclsTest {
             String message = assertThrows(CoordinationException.class, () -> ClusterSnapshot.read(config))
                     .getMessage();
             assertTrue(message.contains("does not let it write there"), message);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"master_key", "erasure/topics/t", "config/groups/g"})
+    void shouldFailThePreflightAtAZnodeOfANewerRelease(String name) throws Exception {
+        // Given
+        ZooKeeperConfig config = config("/newer-" + name.replace('/', '-'), false);
+        try (ClusterCoordination cluster = new StoreClusterCoordination(
+                        ZooKeeperConnector.connect(config),
+                        SystemEnvironment.create(Time.SYSTEM, new NoRegistrationMemory(), new Metrics()),
+                        new TopicAdminConfig(1, (short) 1, true, (topic, configs) -> {}));
+                CuratorFramework other = Acls.connect(config)) {
+            cluster.clusterId(Map.of());
+            byte[] newer = "{\"version\":2}".getBytes(StandardCharsets.UTF_8);
+            other.create().creatingParentsIfNeeded().forPath("/barnabas/" + name, newer);
+
+            // When
+            String message = assertThrows(CoordinationException.class, () -> ClusterSnapshot.read(config))
+                    .getMessage();
+
+            // Then
+            assertTrue(message.contains("/barnabas/" + name + " has format version 2,"), message);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.storage.log.checkpoint;
 
+import io.barnabas.common.NewerFormatException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -71,6 +72,9 @@ public final class BrokerMetadataCheckpoint {
                     + " has version=1: the directory was formatted for a KRaft cluster, or exported to one, "
                     + "and this broker works with ZooKeeper. Keep Apache Kafka on this broker: its data cannot be "
                     + "taken over. For a new cluster, set log.dirs to another directory.");
+        }
+        if (version.matches("\\d{3,9}") && Integer.parseInt(version) > Integer.parseInt(ENCRYPTED)) {
+            throw new IOException(new NewerFormatException(file.file(), Integer.parseInt(version)).getMessage());
         }
         if (!version.equals(PLAIN) && !version.equals(ENCRYPTED)) {
             throw new IOException(file.file() + " has version=" + version + ", but only version 0 is known. "
