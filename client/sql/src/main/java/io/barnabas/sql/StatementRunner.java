@@ -20,6 +20,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.flink.core.execution.JobClient;
+import org.apache.flink.sql.parser.ddl.SqlCreateTableAs;
 import org.apache.flink.table.api.ResultKind;
 import org.apache.flink.table.api.TableResult;
 import org.apache.flink.types.Row;
@@ -85,6 +86,12 @@ final class StatementRunner {
         session.notices().forEach(err::println);
         if (statement.kind() == Statement.Kind.INSERT) {
             insert(result.getJobClient().orElseThrow());
+        } else if (statement.tree() instanceof SqlCreateTableAs) {
+            insert(result.getJobClient().orElseThrow());
+            if (options.untilNow) {
+                // The next statement may read the new table.
+                awaitInserts();
+            }
         } else if (result.getResultKind() == ResultKind.SUCCESS_WITH_CONTENT) {
             print(result);
         }

@@ -4,6 +4,7 @@ import io.barnabas.sql.format.ColumnNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -22,6 +23,9 @@ import org.apache.flink.table.types.logical.RowType;
  * Flink's own arithmetic.
  */
 public final class CheckedPlan {
+    /** A cast in the text of a plan, but not the one with which Flink marks the event time. */
+    private static final Pattern CAST = Pattern.compile("CAST\\((?!\\$\\d+\\):[^,]*\\*ROWTIME\\*)");
+
     private CheckedPlan() {}
 
     /** Returns the plan with the checks, and with the same types. */
@@ -67,7 +71,7 @@ public final class CheckedPlan {
     public static boolean needsChecks(RelNode plan) {
         try {
             String checked = RelOptUtil.toString(of(plan));
-            return checked.contains("CHECKED_") || checked.contains("CAST(");
+            return checked.contains("CHECKED_") || CAST.matcher(checked).find();
         } catch (IllegalArgumentException e) {
             // It has a cast that a new statement may not have.
             return true;
