@@ -1,5 +1,6 @@
 package io.barnabas.connect.json;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -9,8 +10,10 @@ import io.barnabas.connect.converter.Reading;
 import io.barnabas.connect.converter.Scalars;
 import io.barnabas.connect.converter.Structs;
 import io.barnabas.connect.converter.Structs.Member;
+import io.barnabas.schema.json.ExactJson;
 import io.barnabas.schema.json.JsonSchema;
 import io.barnabas.schema.serde.RecordFormatException;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
@@ -299,15 +302,25 @@ final class JsonMappings {
      */
     private Member member(String name, List<JsonNode> schemas, boolean isInAllParts) {
         Mapping mapping = options.common().isText(name) ? Scalars.TEXT : orText(schemas);
-        JsonNode fallback = common(
+        JsonNode declared = common(
                 schemas.stream()
                         .map(schema -> schema.has("$ref") && !schema.has("default") ? references.apply(schema) : schema)
                         .toList(),
                 "default");
+        JsonNode fallback = declared.isTextual() && !fits(mapping, declared) ? unquoted(declared) : declared;
         if (!isInAllParts || fallback.isMissingNode() || !fits(mapping, fallback)) {
             return new Member(name, mapping);
         }
         return new Member(name, mapping, object -> object.has(name) ? object.get(name) : fallback);
+    }
+
+    /** Generators often put the default of a number or boolean in quotes. A missing node if the text is not JSON. */
+    private static JsonNode unquoted(JsonNode text) {
+        try {
+            return ExactJson.read(new JsonFactory().createParser(text.textValue()));
+        } catch (IOException e) {
+            return MissingNode.getInstance();
+        }
     }
 
     /** JSON Schema allows a default of any type. */

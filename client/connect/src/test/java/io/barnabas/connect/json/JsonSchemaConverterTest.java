@@ -64,6 +64,7 @@ class JsonSchemaConverterTest {
             {'type':'integer'} | 9007199254740993 | INT64 | 9007199254740993
             {'type':'integer'} | | INT64 | null
             {'type':'integer','default':3} | | INT64 | 3
+            {'type':'boolean','default':'true'} | | BOOLEAN | true
             {'type':'integer','default':'none'} | | INT64 | null
             {'type':['integer','null'],'default':3} | null | INT64 | null
             {'type':'number'} | 0.0033333333333333335 | FLOAT64 | 0.0033333333333333335
