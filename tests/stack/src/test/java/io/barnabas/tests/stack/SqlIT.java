@@ -347,7 +347,7 @@ class SqlIT {
                 }
                 producer.send(json("archive", "{'payee':'bob','amount':1,'geo':{'y':2,'x':1},'payer':'ann'}"));
             }
-            String copy = "-- all of it\nINSERT INTO %s SELECT * FROM payments";
+            String copy = "/* all of it */ INSERT INTO %s SELECT * FROM payments";
 
             // Then
             assertFails(stack, copy.formatted("first"), "offset 2400 of partition 0 of payments has the field tip");
