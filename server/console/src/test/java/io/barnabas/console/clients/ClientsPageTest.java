@@ -54,7 +54,7 @@ class ClientsPageTest {
 
     @Test
     void shouldNameTheBrokersThatItCannotSee() {
-        assertShows("broker 2 .* Apache Kafka .* broker 3 .* does not respond.* broker 4 .* is not running");
+        assertShows("broker 2 .* Apache Kafka\\. .* broker 3 .* does not respond.* broker 4 .* is not running");
     }
 
     @Test
