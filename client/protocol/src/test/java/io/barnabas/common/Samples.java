@@ -21,6 +21,9 @@ public record Samples(String commit) {
     /** Adds the list of segments, skippable gaps, the empty ones among eligible replicas, and dead-letter grants. */
     public static final Samples SECOND = new Samples("a70d739c0");
 
+    /** Adds the registry's stated GUIDs, and its reservations of ids and GUIDs. */
+    public static final Samples THIRD = new Samples("9f708f156");
+
     public static List<Samples> all() throws IOException {
         try (Stream<Path> files = Files.list(folder())) {
             return files.filter(Files::isDirectory)

@@ -161,7 +161,7 @@ public final class RegistryState {
     }
 
     /** The fingerprint of the removed schema that had a GUID. */
-    Optional<UUID> retired(UUID guid) {
+    public Optional<UUID> retired(UUID guid) {
         return Optional.ofNullable(retired.get(guid));
     }
 

@@ -16,8 +16,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Reads the topic that the registry of an earlier commit has written. */
@@ -31,13 +32,14 @@ class RegistrySamplesTest {
     private final RegistryState state = reader.state();
     private final List<String> stored = new ArrayList<>();
 
-    @BeforeEach
-    void readTopic() throws IOException {
-        byte[] segment = Files.readAllBytes(Samples.FIRST.path("log-dir/_schemas-0/00000000000000000000.log"));
+    private void readTopic(Samples samples, String keyPart) throws IOException {
+        byte[] segment = Files.readAllBytes(samples.path("log-dir/_schemas-0/00000000000000000000.log"));
         for (Record record : new MemoryRecords(ByteBuffer.wrap(segment)).records()) {
             Change change = new Change(bytes(record.key()), record.hasValue() ? bytes(record.value()) : null);
-            reader.apply(change.key(), change.value());
-            stored.add(record.hasValue() ? text(change) : change.toString());
+            if (new String(change.key(), UTF_8).contains(keyPart)) {
+                reader.apply(change.key(), change.value());
+                stored.add(record.hasValue() ? text(change) : change.toString());
+            }
         }
     }
 
@@ -60,7 +62,9 @@ class RegistrySamplesTest {
     }
 
     @Test
-    void shouldReadTheSchemasAndSettings() {
+    void shouldReadTheSchemasAndSettings() throws IOException {
+        readTopic(Samples.FIRST, "");
+
         assertEquals("1 AVRO \"int\"", describe(ORDERS, 1));
         assertEquals("2 AVRO \"long\"", describe(ORDERS, 2));
         assertEquals("3 JSON {\"type\":\"string\"} deleted", describe(CARDS, 1));
@@ -76,7 +80,33 @@ class RegistrySamplesTest {
     }
 
     @Test
-    void shouldWriteTheSameRecords() {
+    void shouldKeepAStatedGuid() throws IOException {
+        readTopic(Samples.THIRD, "owned");
+
+        SchemaVersion owned = version(Subject.parse("owned"), 1);
+        assertEquals(
+                Set.of(UUID.fromString("04bf90ee-86a9-05c9-301a-a13beba056eb")),
+                owned.guids().all());
+        assertEquals(stored, List.of(text(Change.put(owned))));
+    }
+
+    @Test
+    void shouldKeepTheReservationsOfARemovedSchema() throws IOException {
+        // Given: compaction has left only the reservations
+        readTopic(Samples.THIRD, "NOOP");
+
+        // Then
+        assertEquals(7, state.maxId(Subject.parse("other")));
+        assertEquals(text(Change.reserveIds(".", 7)), stored.get(0));
+        assertEquals(
+                Optional.of(UUID.fromString("b648cff8-7c4f-7fe0-b2ce-045f7293314f")),
+                state.retired(UUID.fromString("162a5e77-daa3-1994-f54d-2cfcac6f2fdb")));
+    }
+
+    @Test
+    void shouldWriteTheSameRecords() throws IOException {
+        readTopic(Samples.FIRST, "");
+
         for (Change change : List.of(
                 Change.put(version(ORDERS, 2)),
                 Change.put(version(PAYMENTS, 1)),
