@@ -376,11 +376,17 @@ public final class LogLoader {
         return unindexed;
     }
 
-    /** Refuses a file whose first line has a version above 0. Its reader would take it for damaged, and replace it. */
+    /**
+     * Refuses a file whose first line has a version above 0. Its reader would take it for damaged, and replace it. These
+     * files have no checksum, so one other digit before the usual count is a flipped bit, which must not cost the log.
+     */
     private void throwIfNewer(String name) throws IOException {
         Path file = directory.resolve(name);
         String content = names.contains(name) ? new AtomicFile(file).read() : null;
-        String version = content == null ? "" : content.lines().findFirst().orElse("");
+        if (content == null || content.matches("(?s)\\d\n\\d+\n.*")) {
+            return;
+        }
+        String version = content.lines().findFirst().orElse("");
         if (version.matches("[1-9]\\d{0,8}")) {
             throw new KeyUnavailableException(new NewerFormatException(file, Long.parseLong(version)));
         }
