@@ -345,7 +345,9 @@ class SqlIT {
                     producer.send(
                             json("payments", i == 2_500 ? "text" : payment.formatted(i == 2_400 ? ",'tip':1" : "")));
                 }
-                producer.send(json("archive", "{'payee':'bob','amount':1,'geo':{'y':2,'x':1},'payer':'ann'}"));
+                for (String target : List.of("first", "archive")) {
+                    producer.send(json(target, "{'payee':'bob','amount':1,'geo':{'y':2,'x':1},'payer':'ann'}"));
+                }
             }
             String copy = "/* all of it */ INSERT INTO %s SELECT * FROM payments";
 
