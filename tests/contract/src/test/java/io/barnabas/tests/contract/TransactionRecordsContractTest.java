@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorClock;
 import io.barnabas.coordinator.common.CoordinatorLog;
 import io.barnabas.coordinator.common.CoordinatorMemory;
 import io.barnabas.coordinator.common.CoordinatorPartition;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.feature.transaction.rules.InitProducerIdRequest;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.feature.transaction.rules.TransactionConfig;

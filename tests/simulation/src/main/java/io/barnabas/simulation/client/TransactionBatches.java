@@ -10,7 +10,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.RecordBatchBuilder;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.simulation.client.TransactionErrors.Reaction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.barnabas.simulation.client;
 
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 
 /** Maps errors to the reactions of a transactional client. */
 final class TransactionErrors {

@@ -1,6 +1,6 @@
 package io.barnabas.simulation.client;
 
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.simulation.world.EventQueue;
 
 /**

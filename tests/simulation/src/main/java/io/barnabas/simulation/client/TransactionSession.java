@@ -15,7 +15,7 @@ import io.barnabas.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequ
 import io.barnabas.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
 import io.barnabas.common.message.TxnOffsetCommitResponseData;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.simulation.client.TransactionErrors.Reaction;
 import java.util.Collection;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.barnabas.simulation.client;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import java.util.Set;
 
 /**

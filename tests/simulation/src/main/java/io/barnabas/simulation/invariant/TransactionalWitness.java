@@ -7,7 +7,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.simulation.broker.Codec;
 import io.barnabas.simulation.client.TransactionWitness;
 import io.barnabas.simulation.world.EventQueue;

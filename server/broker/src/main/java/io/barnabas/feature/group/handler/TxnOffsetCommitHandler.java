@@ -14,7 +14,7 @@ import io.barnabas.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitRes
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.feature.group.coordinator.GroupCoordinator;
 import io.barnabas.feature.group.rules.common.AppendErrors;
 import io.barnabas.feature.group.rules.common.GroupRequest;

@@ -9,7 +9,7 @@ import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.feature.transaction.coordinator.MarkerRequests.Lane;
 import io.barnabas.feature.transaction.rules.TransactionMarker;
 import io.barnabas.feature.transaction.rules.TransactionMarkers;

@@ -10,7 +10,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.controller.InterBrokerProtocol;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.server.link.BatchingSender;
 import java.util.ArrayList;
 import java.util.Collection;

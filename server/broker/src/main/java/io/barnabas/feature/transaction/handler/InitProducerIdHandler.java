@@ -10,7 +10,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.ProducerIdAllocator;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.feature.transaction.coordinator.TransactionCoordinator;
 import io.barnabas.feature.transaction.rules.InitProducerIdRequest;
 import io.barnabas.feature.transaction.rules.ProducerEpochResult;

@@ -1,6 +1,6 @@
 package io.barnabas.feature.transaction.rules;
 
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 
 /**
  * A producer's request for its id and epoch.

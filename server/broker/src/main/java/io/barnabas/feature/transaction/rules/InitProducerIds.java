@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
+import io.barnabas.coordinator.common.TransactionVersion;
 import java.util.function.Consumer;
 
 /**

@@ -6,7 +6,7 @@ import io.barnabas.common.message.DescribeTransactionsResponseData;
 import io.barnabas.common.message.DescribeTransactionsResponseData.TopicData;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.barnabas.feature.transaction.rules;
 
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 
 /**
  * The marker that is written to every partition of a transaction when it ends.

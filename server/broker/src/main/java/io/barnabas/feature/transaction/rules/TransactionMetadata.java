@@ -3,7 +3,7 @@ package io.barnabas.feature.transaction.rules;
 import static io.barnabas.feature.transaction.rules.ProducerIdAndEpoch.NO_PRODUCER_ID;
 
 import io.barnabas.common.TopicPartition;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedSet;

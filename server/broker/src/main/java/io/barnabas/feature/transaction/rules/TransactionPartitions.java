@@ -2,8 +2,8 @@ package io.barnabas.feature.transaction.rules;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
+import io.barnabas.coordinator.common.TransactionVersion;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -5,12 +5,12 @@ import io.barnabas.common.message.DescribeTransactionVersionsResponseData.Versio
 import io.barnabas.common.message.DescribeTransactionsResponseData;
 import io.barnabas.common.message.ListTransactionsResponseData;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorShard;
 import io.barnabas.coordinator.common.CoordinatorTimer;
 import io.barnabas.coordinator.common.ShardMemory;
+import io.barnabas.coordinator.common.TransactionVersion;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

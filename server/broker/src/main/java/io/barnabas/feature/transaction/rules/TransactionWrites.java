@@ -1,9 +1,9 @@
 package io.barnabas.feature.transaction.rules;
 
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
 import io.barnabas.coordinator.common.CoordinatorResult;
 import io.barnabas.coordinator.common.CoordinatorTimer;
+import io.barnabas.coordinator.common.TransactionVersion;
 import java.util.List;
 import java.util.function.Consumer;
 

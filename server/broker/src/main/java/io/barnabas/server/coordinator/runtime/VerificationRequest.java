@@ -3,7 +3,7 @@ package io.barnabas.server.coordinator.runtime;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.coordinator.common.TransactionalProducer;
 import io.barnabas.server.replica.append.TransactionVerifier;
 import io.barnabas.storage.log.PartitionLog;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.partition.Leader;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.replica.hosted.HostedPartition;

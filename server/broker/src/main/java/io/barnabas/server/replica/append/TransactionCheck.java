@@ -2,7 +2,7 @@ package io.barnabas.server.replica.append;
 
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 
 /**
  * The transactional fields of a request that are needed to verify its records.

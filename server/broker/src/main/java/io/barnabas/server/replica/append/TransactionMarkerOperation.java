@@ -4,7 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.partition.Partition;
 import io.barnabas.server.replica.hosted.HostedPartition;
 import io.barnabas.storage.log.AppendContext;

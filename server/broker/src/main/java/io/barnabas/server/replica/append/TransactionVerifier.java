@@ -2,7 +2,7 @@ package io.barnabas.server.replica.append;
 
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -28,7 +28,7 @@ import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.controller.InterBrokerProtocol;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.metadata.EndPoint;
 import io.barnabas.server.link.BrokerLink;
 import io.barnabas.server.link.LinkException;

@@ -25,7 +25,7 @@ import io.barnabas.common.metrics.Metrics;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.SecurityProtocol;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.feature.transaction.rules.TransactionMarker;
 import io.barnabas.feature.transaction.rules.TransactionMarkers;

@@ -9,7 +9,7 @@ import io.barnabas.common.message.InitProducerIdRequestData;
 import io.barnabas.common.message.InitProducerIdResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.feature.transaction.rules.ProducerIdAndEpoch;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.levels.FeatureLevels;

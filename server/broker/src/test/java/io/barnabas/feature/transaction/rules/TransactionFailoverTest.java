@@ -5,7 +5,7 @@ import static io.barnabas.feature.transaction.rules.TransactionWorld.partitions;
 import static io.barnabas.feature.transaction.rules.TransactionWorld.producer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;

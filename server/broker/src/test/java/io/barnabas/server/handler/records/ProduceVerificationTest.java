@@ -16,7 +16,7 @@ import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.server.handler.FakeContext;
 import io.barnabas.server.handler.TestBroker;

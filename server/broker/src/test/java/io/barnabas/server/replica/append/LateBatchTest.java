@@ -9,7 +9,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.server.replica.ReplicaFixture;
 import io.barnabas.server.replica.append.TransactionMarkerOperation.Marker;
 import io.barnabas.storage.log.AppendContext;

@@ -6,7 +6,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.coordinator.TransactionVersion;
+import io.barnabas.coordinator.common.TransactionVersion;
 import io.barnabas.server.replica.ReplicaFixture;
 import io.barnabas.server.replica.append.TransactionMarkerOperation.Marker;
 import io.barnabas.server.replica.hosted.OwnedPartition;

@@ -1,4 +1,4 @@
-package io.barnabas.coordinator;
+package io.barnabas.coordinator.common;
 
 /** The protocol of a transaction (KIP-890). The versions of a producer's requests choose it. */
 public enum TransactionVersion {
