@@ -145,10 +145,15 @@ class MirrorMakerIT {
     private static void awaitCopy(BrokerOfProduct cluster, String topic, RunningProcess mirrorMaker) {
         TopicPartition partition = new TopicPartition(topic, 0);
         try (KafkaConsumer<String, String> reader = consumer(cluster)) {
+            // MirrorMaker translates to an earlier offset as long as it knows only the copy of an earlier record.
             Await.until(
                     "the offset of the group in " + topic,
                     LIMIT,
-                    () -> reader.committed(Set.of(partition)).get(partition) != null,
+                    () -> {
+                        OffsetAndMetadata committed =
+                                reader.committed(Set.of(partition)).get(partition);
+                        return committed != null && committed.offset() >= COMMITTED;
+                    },
                     mirrorMaker::transcript);
             reader.assign(List.of(partition));
             List<String> rest = new ArrayList<>();
