@@ -55,27 +55,9 @@ if ! grep -q '^[[:space:]]*plugin\.path' "$file"; then
   [ -n "${CLASSPATH-}" ] || defaults+=$'\n'plugin.discovery=service_load
 fi
 
-# This jar keeps the secrets of config providers out of the responses to validations (CVE-2026-116593).
-for jar in "$libs"/plugins/barnabas/barnabas-connect-*-rest.jar; do
-  [ ! -f "$jar" ] || export CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}
-done
-
-# setting PATTERN: prints the last value that the file has for the key.
-setting() { sed -n -e 's/[[:space:]]*$//' -e "s/^[[:space:]]*$1[[:space:]=:]\{1,\}//p" "$file" | tail -n 1; }
-
-# REST extensions, which check logins, do not run on admin.listeners (CVE-2026-115644). So those need another protection.
-overrides=
-admin=$(setting 'admin\.listeners')
-local_only='^https?://(localhost|127\.0\.0\.1|\[::1\]):[0-9]+$'
-if [[ -n $admin && -n $(setting 'rest\.extension\.classes') && ! $admin =~ $local_only ]] &&
-  [[ ! $admin =~ ^https://[^,]*$ || $(setting 'admin\.listeners\.https\.ssl\.client\.auth') != required ]]; then
-  echo "The admin API is off, because admin.listeners would bypass rest.extension.classes. Remove admin.listeners," \
-    "or name one listener that is on localhost or has admin.listeners.https.ssl.client.auth=required." >&2
-  overrides=$'\n\n'admin.listeners=
-fi
-
 # Apache's runtime does not know the placeholder for the installation's data/.
-offsets=$(setting 'offset\.storage\.file\.filename')
+overrides=
+offsets=$(sed -n -e 's/[[:space:]]*$//' -e 's/^[[:space:]]*offset\.storage\.file\.filename[[:space:]=:]\{1,\}//p' "$file" | tail -n 1)
 # shellcheck disable=SC2016
 placeholder='${barnabas.data}'
 if [[ $offsets = "$placeholder"* ]]; then
@@ -84,7 +66,7 @@ if [[ $offsets = "$placeholder"* ]]; then
       "offset.storage.file.filename=$offsets in $file to another absolute path." >&2
     exit 2
   fi
-  overrides+=$'\n\n'$(print_path offset.storage.file.filename "$base_dir/data")${offsets#"$placeholder"}
+  overrides=$'\n\n'$(print_path offset.storage.file.filename "$base_dir/data")${offsets#"$placeholder"}
 fi
 # shellcheck disable=SC2086
 exec "$bin_dir/kafka-run-class.sh" $EXTRA_ARGS "-Dconnect.worker.config=$file" "$class" /dev/fd/9 "$@" 9<<< \

@@ -81,7 +81,7 @@ if [ -z "$name" ] || [ ! -f "$pom" ]; then
   exit 1
 fi
 case $name in
-  connect) build_own_jars client/connect plugins/barnabas || exit 1 ;;
+  connect) build_own_jars client/connect plugins/barnabas && build_own_jars client/connect-worker connect || exit 1 ;;
   plugins) build_own_jars server/plugins adapters || exit 1 ;;
   s3) build_own_jars server/s3 tier || exit 1 ;;
   sql) build_own_jars client/sql sql || exit 1 ;;

@@ -67,6 +67,7 @@ case $class in
       QuorumPeerMain) class=io.barnabas.coordination.zookeeper.QuorumPeerMain ;;
       ZooKeeperMain | ZooKeeperMainWithTlsSupportForKafka) class=io.barnabas.coordination.zookeeper.ZooKeeperShell ;;
     esac ;;
+  org.apache.kafka.connect.cli.* | org.apache.kafka.connect.mirror.MirrorMaker) class=io.barnabas.connect.cli.${class##*.} ;;
 esac
 [ -n "$name" ] || name=${class##*.}
 
@@ -141,8 +142,7 @@ add_jars() {
 find_jars() {
   jars=() other_jars=()
   add_jars "$libs"
-  # The libraries for schemas, and the jars that present topics as tables.
-  case $1 in registry) add_jars "$libs/schemas" ;; sql) add_jars "$sql_jars" ;; esac
+  case $1 in registry) add_jars "$libs/schemas" ;; connect | sql) add_jars "$own_libs/$1" ;; esac
 }
 
 # make_archive ROLE: call it in a sub-shell. It replaces that shell, which "ps" would show as a second server.
@@ -173,16 +173,16 @@ case $class in
   kafka.Kafka) role=broker ;;
   *QuorumPeerMain) role=zookeeper ;;
   *SchemaRegistryMain | *DevelopmentCommand) role=registry ;;
-  org.apache.kafka.connect.*) role=connect ;;
+  org.apache.kafka.connect.* | io.barnabas.connect.*) role=connect ;;
   *SqlMain) role=sql ;;
   *) role=tool ;;
 esac
 
-# Apache's Connect and Flink run on their own jars. They are installed when they are first needed.
-sql_jars=
-case $class in
-  *SqlMain) sql_jars=$libs/sql libs=$("$bin_dir/install-component.sh" sql) || exit 1 ;;
-  org.apache.kafka.connect.* | *.ConnectPluginPath) libs=$("$bin_dir/install-component.sh" connect) || exit 1 ;;
+# Apache's Connect and Flink run on their own jars, and one folder of ours. They are installed when they are first needed.
+own_libs=$libs
+case $role:$class in
+  sql:*) libs=$("$bin_dir/install-component.sh" sql) || exit 1 ;;
+  connect:* | *.ConnectPluginPath) libs=$("$bin_dir/install-component.sh" connect) || exit 1 ;;
 esac
 
 # The user's variables are split into words. Options made here are arrays, because their paths may contain spaces.

@@ -21,6 +21,7 @@
     <module>cli</module>
     <module>schemas</module>
     <module>connect</module>
+    <module>connect-worker</module>
     <module>sql</module>
     <module>examples/java</module>
   </modules>

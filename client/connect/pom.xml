@@ -35,7 +35,7 @@
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
     </dependency>
-    <!-- The runtime that loads the plugins has it, and the JAX-RS API that comes with it. -->
+    <!-- The runtime that loads the plugins has it. We compile against 3.9, so that they also run in a worker of that release. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
@@ -62,22 +62,6 @@
           <outputDirectory>${project.build.directory}/plugin</outputDirectory>
         </configuration>
         <executions>
-          <execution>
-            <!-- For the worker's class path, on which the manifests of the plugins must not be. -->
-            <id>rest</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>rest</classifier>
-              <includes>
-                <include>io/barnabas/connect/rest/**</include>
-                <include>META-INF/services/javax.ws.rs.*</include>
-                <include>META-INF/LICENSE</include>
-                <include>META-INF/NOTICE</include>
-              </includes>
-            </configuration>
-          </execution>
           <execution>
             <!-- OpenSearchNode, for the tests of the stack. -->
             <phase>${test-jar.phase}</phase>

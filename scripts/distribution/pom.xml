@@ -139,6 +139,24 @@
             </configuration>
           </execution>
           <execution>
+            <id>gather-connect-worker</id>
+            <phase>${tarball.phase}</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/libs/connect</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../../client/connect-worker/target/plugin</directory>
+                  <includes>
+                    <include>*-${project.version}.jar</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+          <execution>
             <id>gather-sql-libs</id>
             <phase>${tarball.phase}</phase>
             <goals>
@@ -417,6 +435,13 @@
         <dependency>
           <groupId>io.barnabas</groupId>
           <artifactId>barnabas-connect</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.barnabas</groupId>
+          <artifactId>barnabas-connect-worker</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>provided</scope>

@@ -34,6 +34,15 @@ class SuppliedLibrariesTest {
     }
 
     @Test
+    void shouldInstallTheConnectThatWeCompileAgainst() throws IOException {
+        assertEquals(
+                find("pom.xml", "<kafka4.version>(.*?)<"),
+                find(
+                        "config/components/connect.xml",
+                        "(?:connect-[a-z-]*|kafka-tools)</artifactId>\\s*<version>(.*?)<"));
+    }
+
+    @Test
     void shouldInstallTheAwsSdkThatWeCompileAgainst() throws IOException {
         String version = "<aws-sdk.version>(.*?)<";
         assertEquals(find("pom.xml", version), find("config/components/s3.xml", version));

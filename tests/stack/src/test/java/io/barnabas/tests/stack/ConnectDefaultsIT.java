@@ -20,9 +20,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the settings that Connect's scripts pass to the runtime. A script that prints them replaces the runtime. */
 @Tag("thorough")
@@ -110,27 +107,5 @@ class ConnectDefaultsIT {
         assertEquals("http://0.0.0.0:80", settings.getProperty("listeners"));
         assertEquals("/plugins", settings.getProperty("plugin.path"));
         assertNull(settings.getProperty("plugin.discovery"), "plugins of others may have no manifest");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"http://:8084", "https://worker:8084", "http://localhost:8084,http://worker:8085"})
-    void shouldCloseAdminListenersThatWouldBypassTheRestExtensions(String listeners) throws IOException {
-        Properties settings = settings("admin.listeners = " + listeners, LOGIN, "group.id=a\\");
-
-        assertEquals("", settings.getProperty("admin.listeners"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "http://:8084, rest.extension.classes=, required",
-        "http://localhost:8084, " + LOGIN + ", none",
-        "https://worker:8084, " + LOGIN + ", required"
-    })
-    void shouldKeepAdminListenersThatBypassNothingOrAreProtected(String listeners, String extensions, String clientAuth)
-            throws IOException {
-        Properties settings = settings(
-                "admin.listeners=" + listeners, extensions, "admin.listeners.https.ssl.client.auth=" + clientAuth);
-
-        assertEquals(listeners, settings.getProperty("admin.listeners"));
     }
 }

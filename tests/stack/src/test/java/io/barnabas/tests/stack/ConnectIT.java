@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ConnectIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final String SECRET = "swordfish";
     private static final ObjectMapper EXACT_JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     private static final String ORDER_ROW =
@@ -52,6 +54,11 @@ class ConnectIT {
     @BeforeAll
     static void startAll() {
         stack = new LocalStack(work);
+        Installation.write(work.resolve("secrets"), "password=" + SECRET);
+        stack.set(
+                "connect-distributed.properties",
+                "config.providers=file",
+                "config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider");
         RunningProcess started = stack.run("start");
         assertTrue(started.out().contains("connect is [UP]"), () -> started.transcript() + stack.logs());
     }
@@ -93,18 +100,49 @@ class ConnectIT {
 
     @Test
     @Tag("thorough")
-    void shouldHideTheMessagesOfAValidationOnlyIfItHasAVariable() throws Exception {
-        assertTrue(validateTasksMax("many").contains("Invalid value many"));
-        String hidden = validateTasksMax("${env:PATH}");
-        assertTrue(hidden.contains("The message is hidden") && !hidden.contains("Invalid value"), hidden);
+    void shouldShowNoValueOfAConfigProviderInAValidation() throws Exception {
+        assertTrue(validate("tasks.max", "many").contains("Invalid value many"));
+        for (String setting : List.of("tasks.max", "transforms", "predicates")) {
+            String response = validate(setting, "${file:" + work.resolve("secrets") + ":password}");
+            assertTrue(response.contains(setting) && !response.contains(SECRET), response);
+        }
     }
 
-    private static String validateTasksMax(String value) throws Exception {
-        String settings = "{\"connector.class\":\"FileStreamSource\",\"tasks.max\":\"" + value + "\"}";
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create(stack.connect() + "/connector-plugins/FileStreamSource/config/validate"))
+    private static String validate(String setting, String value) throws Exception {
+        return send(
+                "PUT",
+                "/connector-plugins/FileStreamSource/config/validate",
+                Map.of("connector.class", "FileStreamSource", setting, value));
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldNeitherStoreNorRunAConnectorWithASettingThatConnect4Ignores() throws Exception {
+        // Given
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "connector.class", "FileStreamSink",
+                "topics", "accounts",
+                "transforms", "drop",
+                "transforms.drop.type", "org.apache.kafka.connect.transforms.ReplaceField$Value"));
+        Map<String, String> removed = Map.of("transforms.drop.blacklist", "iban");
+        String cure = "Rename it to transforms.drop.exclude.";
+        send("PUT", "/connectors/old/config", settings);
+        settings.putAll(removed);
+
+        // When: only a patch can still store the setting, as a worker of 3.9 did
+        String refusal = send("PUT", "/connectors/old/config", settings);
+        send("PATCH", "/connectors/old/config", removed);
+
+        // Then
+        assertTrue(refusal.contains(cure), refusal);
+        Await.until("the connector fails", LIMIT, () -> stack.run("status").said(cure), stack::logs);
+        stack.run("unload", "old");
+    }
+
+    private static String send(String method, String path, Map<String, String> settings) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(stack.connect() + path))
                 .header("Content-Type", "application/json")
-                .PUT(HttpRequest.BodyPublishers.ofString(settings))
+                .method(method, HttpRequest.BodyPublishers.ofString(EXACT_JSON.writeValueAsString(settings)))
                 .version(HttpClient.Version.HTTP_1_1)
                 .timeout(LIMIT)
                 .build();

@@ -1,6 +1,7 @@
 package io.barnabas.tests.stack;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
 import io.barnabas.tests.integration.BrokerOfProduct;
@@ -29,14 +30,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** MirrorMaker 2 between a cluster of Apache's and one of ours. */
-@Tag("rolls")
 class MirrorMakerIT {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final String AUTO_CREATE = "auto.create.topics.enable=true";
     private static final List<String> EVENTS =
             IntStream.range(0, 10).mapToObj(i -> "event " + i).toList();
     private static final int COMMITTED = 6;
@@ -51,37 +53,96 @@ class MirrorMakerIT {
     @TempDir
     Path work;
 
-    @Test
-    void shouldCopyTopicsAndOffsetsOfGroupsInBothDirections() throws Exception {
-        // Otherwise the first start would install it while the test waits for the copies.
+    /** Otherwise the first start would install it while a test waits for the copies. */
+    @BeforeEach
+    void installConnect() {
         RunningProcess install = Installation.start(work, "install-component.sh", "connect");
         assertEquals(0, install.awaitExit(Duration.ofMinutes(10)), install::transcript);
-        try (BrokerOfProduct apache =
-                        BrokerOfProduct.start(Product.APACHE, folder("a"), "auto.create.topics.enable=true");
-                BrokerOfProduct ours =
-                        BrokerOfProduct.start(Product.BARNABAS, folder("b"), "auto.create.topics.enable=true")) {
+    }
+
+    @Test
+    @Tag("rolls")
+    void shouldCopyTopicsAndOffsetsOfGroupsInBothDirections() throws Exception {
+        try (BrokerOfProduct apache = BrokerOfProduct.start(Product.APACHE, folder("a"), AUTO_CREATE);
+                BrokerOfProduct ours = BrokerOfProduct.start(Product.BARNABAS, folder("b"), AUTO_CREATE)) {
             // Given
-            fill(apache, "orders");
-            try (Admin admin = Admin.create(Map.of("bootstrap.servers", ours.bootstrap()))) {
-                admin.createTopics(List.of(new NewTopic("payments", 1, (short) 1).configs(SETTINGS)))
-                        .all()
-                        .get();
-            }
-            fill(ours, "payments");
+            fill(apache, "orders", Map.of());
+            fill(ours, "payments", SETTINGS);
 
             // When
-            try (RunningProcess mirrorMaker = Installation.start(
-                    work,
-                    Map.of("BARNABAS_NO_CDS", "1"),
-                    "connect-mirror-maker.sh",
-                    settings(apache, ours).toString())) {
-                mirrorMaker.awaitLine("Kafka MirrorMaker started", Duration.ofMinutes(5));
-
+            try (RunningProcess mirrorMaker = mirror(
+                    "clusters=apache, ours",
+                    "apache.bootstrap.servers=" + apache.bootstrap(),
+                    "ours.bootstrap.servers=" + ours.bootstrap(),
+                    "apache->ours.enabled=true",
+                    "apache->ours.topics=orders",
+                    "ours->apache.enabled=true",
+                    "ours->apache.topics=payments",
+                    "sync.group.offsets.enabled=true",
+                    // Synchronize the group offsets quickly and exactly.
+                    "sync.group.offsets.interval.seconds=1",
+                    "emit.checkpoints.interval.seconds=1",
+                    "refresh.groups.interval.seconds=1",
+                    "offset.lag.max=0")) {
                 // Then
                 awaitCopy(ours, "apache.orders", mirrorMaker);
                 awaitCopy(apache, "ours.payments", mirrorMaker);
                 assertEquals(Map.of("retention.ms", "-1"), ownSettings(apache, "ours.payments"));
             }
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void shouldCopyAnEncryptedTopicOnlyToAClusterThatEncryptsIt() throws Exception {
+        Path key = work.resolve("master.key");
+        RunningProcess created = Installation.run(work, "kafka-encryption.sh", "--create-key-file", key.toString());
+        assertEquals(0, created.awaitExit(LIMIT), created::transcript);
+        String withKey = "barnabas.encryption.key.file=" + key;
+        try (BrokerOfProduct apache = BrokerOfProduct.start(Product.APACHE, folder("a"), AUTO_CREATE);
+                BrokerOfProduct ours = BrokerOfProduct.start(Product.BARNABAS, folder("b"), withKey);
+                BrokerOfProduct safe = BrokerOfProduct.start(Product.BARNABAS, folder("c"), withKey, AUTO_CREATE)) {
+            // Given
+            Map<String, String> encrypted = Map.of("retention.ms", "-1", "barnabas.encryption", "true");
+            fill(ours, "cards", encrypted);
+            fill(ours, "clicks", Map.of("retention.ms", "-1", "barnabas.encryption", "false"));
+
+            // When
+            try (RunningProcess mirrorMaker = mirror(
+                    "clusters=apache, ours, safe",
+                    "apache.bootstrap.servers=" + apache.bootstrap(),
+                    "ours.bootstrap.servers=" + ours.bootstrap(),
+                    "safe.bootstrap.servers=" + safe.bootstrap(),
+                    "ours->apache.enabled=true",
+                    "ours->safe.enabled=true",
+                    "emit.heartbeats.enabled=false",
+                    "emit.checkpoints.enabled=false")) {
+                // Then
+                awaitRecords(safe, "ours.cards", mirrorMaker);
+                assertEquals(encrypted, ownSettings(safe, "ours.cards"));
+                awaitRecords(apache, "ours.clicks", mirrorMaker);
+                assertEquals(Map.of("retention.ms", "-1"), ownSettings(apache, "ours.clicks"));
+                assertTrue(mirrorMaker.said("Skipping the topic cards: it is encrypted"), mirrorMaker::transcript);
+                assertEquals(0, records(apache, "ours.cards"));
+            }
+        }
+    }
+
+    private static void awaitRecords(BrokerOfProduct cluster, String topic, RunningProcess mirrorMaker) {
+        Await.until(
+                "the records of " + topic,
+                LIMIT,
+                () -> records(cluster, topic) >= EVENTS.size(),
+                mirrorMaker::transcript);
+    }
+
+    /** Does not create the topic. */
+    private static long records(BrokerOfProduct cluster, String topic) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        try (KafkaConsumer<String, String> reader = consumer(cluster)) {
+            return reader.listTopics().containsKey(topic)
+                    ? reader.endOffsets(List.of(partition)).get(partition)
+                    : 0;
         }
     }
 
@@ -99,8 +160,14 @@ class MirrorMakerIT {
         return Files.createDirectory(work.resolve(name));
     }
 
-    /** Writes ten records and commits offset 6 for a group. */
-    private static void fill(BrokerOfProduct cluster, String topic) throws ExecutionException, InterruptedException {
+    /** Creates a topic with ten records, and commits offset 6 for a group. */
+    private static void fill(BrokerOfProduct cluster, String topic, Map<String, String> settings)
+            throws ExecutionException, InterruptedException {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(settings)))
+                    .all()
+                    .get();
+        }
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
             for (String event : EVENTS) {
@@ -119,26 +186,16 @@ class MirrorMakerIT {
                 new StringDeserializer());
     }
 
-    /** The sample, with other clusters. */
-    private Path settings(BrokerOfProduct apache, BrokerOfProduct ours) throws IOException {
-        return Installation.write(
+    /** Starts MirrorMaker with the sample, changed for clusters of one broker, and with further lines. */
+    private RunningProcess mirror(String... lines) throws IOException {
+        Path settings = Installation.write(
                 work.resolve("mm2.properties"),
-                Files.readString(Installation.HOME.resolve("config/connect-mirror-maker.properties")),
-                "clusters=apache, ours",
-                "apache.bootstrap.servers=" + apache.bootstrap(),
-                "ours.bootstrap.servers=" + ours.bootstrap(),
-                "apache->ours.enabled=true",
-                "apache->ours.topics=orders",
-                "ours->apache.enabled=true",
-                "ours->apache.topics=payments",
-                "sync.group.offsets.enabled=true",
-                // Synchronize the group offsets quickly and exactly.
-                "sync.group.offsets.interval.seconds=1",
-                "emit.checkpoints.interval.seconds=1",
-                "refresh.groups.interval.seconds=1",
-                "offset.lag.max=0",
+                Files.readString(Installation.HOME.resolve("config/connect-mirror-maker.properties"))
+                        .replace("replication.factor=3", "replication.factor=1"),
                 "offset.storage.partitions=1",
-                "status.storage.partitions=1");
+                "status.storage.partitions=1",
+                String.join("\n", lines));
+        return Installation.start(work, Map.of("BARNABAS_NO_CDS", "1"), "connect-mirror-maker.sh", settings.toString());
     }
 
     /** Checks that a consumer on the other cluster continues at the offset of its group. */

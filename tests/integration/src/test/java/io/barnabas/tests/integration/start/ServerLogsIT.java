@@ -76,7 +76,7 @@ class ServerLogsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"log4j.properties, 31", "schema-registry-log4j.properties, 6", "connect-log4j.properties, 6"})
+    @CsvSource({"log4j.properties, 31", "schema-registry-log4j.properties, 6", "connect-log4j.properties, 7"})
     void shouldLimitTheNumberAndSizeOfFiles(String shipped, int count) throws IOException {
         flood(Installation.HOME.resolve("config").resolve(shipped));
 

@@ -113,7 +113,7 @@ class ServicesIT {
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "systemd-analyze"))),
                 "systemd-analyze is not installed");
         List<String> command = new ArrayList<>(List.of("systemd-analyze", "verify"));
-        for (String name : List.of("zookeeper", "broker", "schema-registry")) {
+        for (String name : List.of("zookeeper", "broker", "schema-registry", "connect")) {
             String unit = "barnabas-" + name + ".service";
             String text =
                     Files.readString(Installation.HOME.resolve("config/systemd").resolve(unit));

@@ -1,0 +1,51 @@
+package io.barnabas.connect.mirror;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.connect.mirror.ConfigPropertyFilter;
+import org.apache.kafka.connect.mirror.DefaultConfigPropertyFilter;
+import org.apache.kafka.connect.mirror.DefaultTopicFilter;
+import org.apache.kafka.connect.mirror.TopicFilter;
+
+/** Puts our two filters in front of those that the user has chosen, so that a filter of the user's does not replace them. */
+public final class MirrorFilters {
+    private static final String TOPICS = "topic.filter.class";
+    private static final String SETTINGS = "config.property.filter.class";
+    private static final String USERS = "barnabas.";
+    private static final ConfigDef USERS_FILTERS = new ConfigDef()
+            .define(USERS + TOPICS, ConfigDef.Type.CLASS, DefaultTopicFilter.class, ConfigDef.Importance.LOW, "")
+            .define(
+                    USERS + SETTINGS,
+                    ConfigDef.Type.CLASS,
+                    DefaultConfigPropertyFilter.class,
+                    ConfigDef.Importance.LOW,
+                    "");
+
+    private MirrorFilters() {}
+
+    /** Returns the settings to add to those of a connector. */
+    public static Map<String, String> around(Map<String, String> connector) {
+        Map<String, String> ours =
+                Map.of(TOPICS, EncryptedTopicFilter.class.getName(), SETTINGS, PortableSettingsFilter.class.getName());
+        Map<String, String> added = new HashMap<>(ours);
+        ours.forEach((name, filter) -> {
+            String users = connector.getOrDefault(name, filter).trim();
+            if (!users.equals(filter)) {
+                added.put(USERS + name, users);
+            }
+        });
+        return added;
+    }
+
+    static TopicFilter usersTopicFilter(Map<String, ?> connector) {
+        return new AbstractConfig(USERS_FILTERS, connector, false)
+                .getConfiguredInstance(USERS + TOPICS, TopicFilter.class);
+    }
+
+    static ConfigPropertyFilter usersSettingsFilter(Map<String, ?> connector) {
+        return new AbstractConfig(USERS_FILTERS, connector, false)
+                .getConfiguredInstance(USERS + SETTINGS, ConfigPropertyFilter.class);
+    }
+}
