@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real server comes back at the same address, but with other data. */
 @Tag("slow")
 class LostDataTest {
-    private static final int SESSION_MS = 2_000;
+    /** ZooKeeper's client pauses for up to 2 s between two attempts, and must resume its session in time after a restart. */
+    private static final int SESSION_MS = 5_000;
 
     private final SessionEvents events = new SessionEvents();
     private final int port = InstanceSpec.getRandomPort();
@@ -99,13 +100,15 @@ class LostDataTest {
         serve("empty", port);
         awaitProblem("empty or has older data");
         CompletableFuture<?> read = store.get(ClusterIdZNode.PATH);
+        // Curator replaces its client, which has the watch, when the outage outlasts the session timeout.
+        Await.backOff(SESSION_MS);
         serve("real", port);
 
         // Then
         Await.value(read);
+        assertEquals(session, store.sessionId());
         Await.value(store.multi(List.of(Write.create("/watched", null))));
         Await.value(watch);
-        assertEquals(session, store.sessionId());
         assertEquals(List.of("suspended", "reconnected"), events.seen());
         assertEquals(Optional.empty(), store.connectionProblem());
     }
