@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs Flink on literal rows, and plans statements on topics without a broker. */
 class SqlSessionTest {
@@ -114,6 +115,28 @@ class SqlSessionTest {
                 "{'a':0.0000003702,'b':0.0000000617,'c':'0.0000001234'}",
                 run("SELECT x * n AS a, x / 2 AS b, CAST(x AS STRING) AS c"
                         + " FROM (VALUES (CAST(0.0000001234 AS DECIMAL(38, 18)), CAST(3 AS BIGINT))) AS t (x, n)"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CASE WHEN x > 0 THEN x ELSE y END",
+                "COALESCE(x, y)",
+                "IFNULL(x, y)",
+                "IF(x > 0, x, y)",
+                "x FROM t UNION ALL SELECT y"
+            })
+    void shouldRefuseAChoiceThatWouldRoundAnAmount(String expression) {
+        assertFails(
+                "WITH t (x, y) AS (VALUES (CAST(0.125 AS DECIMAL(38, 18)), CAST(1 AS DECIMAL(38, 2)))) SELECT "
+                        + expression + " FROM t",
+                "would round a DECIMAL(38, 18) to DECIMAL(38, 2)");
+    }
+
+    @Test
+    void shouldRoundAnAlternativeThatTheUserCasts() throws Exception {
+        assertEquals(
+                "{'a':0.13}", run("SELECT COALESCE(CAST(x AS DECIMAL(38, 2)), 1) AS a FROM (VALUES (0.125)) AS t (x)"));
     }
 
     @Test

@@ -18,6 +18,7 @@ public record Operations(PlannerBase flink) {
         Operation operation = SqlNodeToOperationConversion.convert(planner, flink.catalogManager(), tree)
                 .orElseThrow(() -> new TableException("Flink cannot run this kind of statement"));
         unions.forEach(union -> Stars.checkOrder(union, planner.getOrCreateSqlValidator()));
+        Statement.nodes(tree).forEach(node -> CommonTypes.check(node, planner.getOrCreateSqlValidator()));
         return operation;
     }
 }
