@@ -1,9 +1,11 @@
 package io.barnabas.tests.integration.tier;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.common.Await;
+import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.Ports;
 import io.barnabas.tests.integration.RunningProcess;
 import io.barnabas.tests.integration.TieredCluster;
@@ -17,6 +19,7 @@ import java.net.URI;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +74,11 @@ public final class S3Server implements AutoCloseable {
         threads.execute(this::accept);
         start();
         await("the bucket exists", () -> status("POST", ports[2], "/buckets/" + BUCKET + "/") / 100 == 2);
+        // Neither must count against a test's time limit: the first use of S3 downloads the SDK, and a new server holds
+        // writes back for 15 s, until it creates volumes.
+        RunningProcess install = Installation.start(work, "install-component.sh", "s3");
+        await("the bucket has volumes", () -> status("GET", ports[6], "/vol/grow?count=7&collection=" + BUCKET) == 200);
+        assertEquals(0, install.awaitExit(Duration.ofMinutes(10)), install::transcript);
     }
 
     private static boolean isOnPath(String program) {
