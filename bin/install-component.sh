@@ -49,24 +49,24 @@ show_errors() {
   esac
 }
 
-# has_own_jar FOLDER MODULE
-has_own_jar() {
-  set -- "$1/barnabas-${2##*/}"-*.jar
+# has_jar FOLDER NAME
+has_jar() {
+  set -- "$1/barnabas-$2"-*.jar
   [ -f "$1" ]
 }
 
-# build_own_jars MODULE FOLDER: builds the module into that folder of libs/, if the quickstart left it out. The other jars in libs/
+# build_own_jars MODULE JAR FOLDER: builds the module into that folder of libs/, if the quickstart left it out. The other jars in libs/
 # stay as they are, because servers run on them. All components share the lock, because they need the same modules.
 build_own_jars() {
   local target=$base_dir/scripts/distribution/target
-  local module=$1 folder=$target/libs/$2
+  local module=$1 jar=$2 folder=$target/libs/$3
   # Only a built checkout can lack them. A packaged tree has libs/ at its top.
   [[ ! -d $base_dir/libs && -d $target/libs ]] || return 0
-  has_own_jar "$folder" "$module" || (
+  has_jar "$folder" "$jar" || (
     command -v mvn > /dev/null || die "install Maven, which builds $module."
     new=$target/.$name.$$
     take_lock "$target/.build.lock"
-    has_own_jar "$folder" "$module" && exit
+    has_jar "$folder" "$jar" && exit
     say "Building $module (once)"
     (cd "$base_dir" && mvn -B -Dstyle.color=never package -Dquickstart -pl "$module" -am) < /dev/null > "$new.log" 2>&1 ||
       { show_errors; die "Maven failed, for the reason above."; }
@@ -81,10 +81,10 @@ if [ -z "$name" ] || [ ! -f "$pom" ]; then
   exit 1
 fi
 case $name in
-  connect) build_own_jars client/connect plugins/barnabas && build_own_jars client/connect-worker connect || exit 1 ;;
-  plugins) build_own_jars server/plugins adapters || exit 1 ;;
-  s3) build_own_jars server/s3 tier || exit 1 ;;
-  sql) build_own_jars client/sql sql || exit 1 ;;
+  connect) build_own_jars client/connect connect plugins/barnabas && build_own_jars client/connect-worker connect-worker connect || exit 1 ;;
+  plugins) build_own_jars server/plugins plugins adapters || exit 1 ;;
+  s3) build_own_jars server/s3 tier tier || exit 1 ;;
+  sql) build_own_jars client/sql sql sql || exit 1 ;;
 esac
 for root in "$base_dir" "$user_dir"; do
   libs=$root/components/$name/libs

@@ -145,7 +145,9 @@ class S3StoreIT {
 
     /** Those of the guide. */
     private String[] settingsForApache(TieredCluster cluster, S3Server s3) {
-        String sdk = Installation.run(work, "install-component.sh", "s3").out().get(0);
+        RunningProcess install = Installation.run(work, "install-component.sh", "s3");
+        assertFalse(install.said("Building"), "a full build has all our jars");
+        String sdk = install.out().get(0);
         return new String[] {
             "remote.log.storage.system.enable=true",
             "remote.log.storage.manager.class.name=io.barnabas.tier.BuiltInStorageManager",
