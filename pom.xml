@@ -85,6 +85,8 @@
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <cel.version>0.15.0</cel.version>
     <commons-io.version>2.22.0</commons-io.version>
+    <!-- config/components/connect.xml must have the same version. -->
+    <connect.version>4.3.2</connect.version>
     <curator.version>5.9.0</curator.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <!-- SQL on topics. config/components/sql.xml installs the same versions. -->

@@ -7,9 +7,9 @@
   <artifactId>connect</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
-  <name>Apache Kafka Connect and MirrorMaker 4.4</name>
+  <name>Apache Kafka Connect and MirrorMaker 4.3</name>
 
-  <!-- Kafka 4.4.0 was published with older releases of these. Some of those have known vulnerabilities. -->
+  <!-- Kafka 4.3.2 was published with older releases of these. Some of those have known vulnerabilities. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -68,32 +68,28 @@
     </dependencies>
   </dependencyManagement>
 
+  <!-- Not 4.4, which has moved classes that many connectors use, such as Sanitizer. Debezium 3.6 of tables.xml fails there. -->
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>
-      <version>4.4.0</version>
+      <version>4.3.2</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-file</artifactId>
-      <version>4.4.0</version>
+      <version>4.3.2</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-mirror</artifactId>
-      <version>4.4.0</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>connect-basic-auth-extension</artifactId>
-      <version>4.4.0</version>
+      <version>4.3.2</version>
     </dependency>
     <!-- connect-plugin-path.sh. Its other commands need the broker, which is not wanted here. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
-      <version>4.4.0</version>
+      <version>4.3.2</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

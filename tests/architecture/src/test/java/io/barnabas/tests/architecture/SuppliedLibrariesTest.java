@@ -36,7 +36,7 @@ class SuppliedLibrariesTest {
     @Test
     void shouldInstallTheConnectThatWeCompileAgainst() throws IOException {
         assertEquals(
-                find("pom.xml", "<kafka4.version>(.*?)<"),
+                find("pom.xml", "<connect.version>(.*?)<"),
                 find(
                         "config/components/connect.xml",
                         "(?:connect-[a-z-]*|kafka-tools)</artifactId>\\s*<version>(.*?)<"));
