@@ -125,10 +125,13 @@ final class StatementRunner {
                     + (options.latest ? "new records." : "oldest records, and writes their results again."));
         }
         if (options.flink == null) {
-            inserts.add(job.getJobExecutionResult()
-                    .exceptionallyCompose(failure -> stopping
-                            ? CompletableFuture.completedFuture(null)
-                            : CompletableFuture.failedFuture(failure)));
+            inserts.add(job.getJobExecutionResult().exceptionallyCompose(failure -> {
+                if (namedJob == null && options.untilNow) {
+                    err.println(
+                            "The INSERT may have written some rows. Without --job, the next run writes them again.");
+                }
+                return stopping ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(failure);
+            }));
         } else {
             err.println("The job " + job.getJobID() + " runs on the Flink cluster until it is cancelled there.");
         }
