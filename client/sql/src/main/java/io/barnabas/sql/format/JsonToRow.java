@@ -59,7 +59,7 @@ final class JsonToRow {
         }
         Object converted =
                 switch (type.getTypeRoot()) {
-                    case VARCHAR, CHAR -> StringData.fromString(text(value));
+                    case VARCHAR, CHAR -> string(text(value));
                     case VARBINARY, BINARY -> bytes(value);
                     case BOOLEAN -> value.isBoolean() ? value.booleanValue() : null;
                     case ARRAY -> value.isArray() ? array((ArrayType) type, value, column) : null;
@@ -80,6 +80,13 @@ final class JsonToRow {
                     type);
         }
         return converted;
+    }
+
+    /** An escape in JSON can name half of a character, for which Flink would store a question mark. */
+    private static StringData string(String text) {
+        return text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)
+                ? null
+                : StringData.fromString(text);
     }
 
     private static String text(JsonNode value) {
