@@ -1,22 +1,16 @@
 package io.barnabas.connect.cli;
 
 import io.barnabas.connect.mirror.MirrorFilters;
+import io.barnabas.connect.mirror.StoredConnectors;
 import io.barnabas.connect.removed.RemovedSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.mirror.MirrorMakerConfig;
 import org.apache.kafka.connect.mirror.MirrorSourceConnector;
 import org.apache.kafka.connect.mirror.SourceAndTarget;
-import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
-import org.apache.kafka.connect.runtime.isolation.Plugins;
-import org.apache.kafka.connect.storage.ClusterConfigState;
-import org.apache.kafka.connect.storage.KafkaConfigBackingStore;
-import org.apache.kafka.connect.util.SharedTopicAdmin;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,45 +46,11 @@ public final class MirrorMaker {
             MirrorFilters.around(config.connectorBaseConfig(flow, MirrorSourceConnector.class))
                     .forEach((name, value) -> settings.put(flow + "." + name, value));
             if (targets.isEmpty() || targets.contains(flow.target())) {
-                throwIfStoredConnectorHasRemovedSetting(config.workerConfig(flow), flow);
+                StoredConnectors.discard(config.workerConfig(flow), flow);
             }
         }
         var mirrorMaker = new org.apache.kafka.connect.mirror.MirrorMaker(settings, targets);
         mirrorMaker.start();
         mirrorMaker.awaitStop();
-    }
-
-    /** MirrorMaker starts its connectors with the settings of its last run, and only then stores those of the file. */
-    private static void throwIfStoredConnectorHasRemovedSetting(Map<String, String> settings, SourceAndTarget flow) {
-        if (settings.containsKey(DistributedConfig.PLUGIN_PATH_CONFIG)) {
-            // The login may need a class from there.
-            new Plugins(settings).compareAndSwapWithDelegatingLoader();
-        }
-        DistributedConfig worker = new DistributedConfig(settings);
-        ClusterConfigState stored = storedConnectors(worker);
-        Optional<String> refusal = stored.connectors().stream()
-                .flatMap(name -> RemovedSettings.inMirrorMaker(stored.rawConnectorConfig(name)).stream())
-                .findFirst();
-        if (refusal.isPresent()) {
-            throw new ConfigException("The cluster " + flow.target() + " still has the settings of an earlier run. "
-                    + refusal.get() + " If the file is correct, stop all MirrorMaker processes for " + flow
-                    + ", and delete the topic " + worker.getString(DistributedConfig.CONFIG_TOPIC_CONFIG) + " in "
-                    + flow.target() + ". It has only a copy of the settings, and no offsets.");
-        }
-    }
-
-    private static ClusterConfigState storedConnectors(DistributedConfig worker) {
-        try (SharedTopicAdmin admin = new SharedTopicAdmin(worker.originals());
-                JsonConverter converter = new JsonConverter()) {
-            converter.configure(Map.of("schemas.enable", "false"), false);
-            KafkaConfigBackingStore store =
-                    new KafkaConfigBackingStore(converter, worker, null, admin, "settings-check-");
-            store.start();
-            try {
-                return store.snapshot();
-            } finally {
-                store.stop();
-            }
-        }
     }
 }

@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -77,10 +78,12 @@ final class EncryptedCopies implements AutoCloseable {
 
     private boolean isPlainOrHasEncryptedCopy(String topic) {
         String problem = "its settings in " + flow.source + " cannot be read, so it may be encrypted";
+        String permissions = "DescribeConfigs on it";
         try {
             Config original = await(originals, resource(topic));
             if (isEncrypted(original)) {
-                problem = "it is encrypted, and " + flow.target + " does not encrypt its copy";
+                problem = "it is encrypted, and " + flow.target + " has not encrypted its copy";
+                permissions = "Create, DescribeConfigs and AlterConfigs on " + flow.copyOf(topic);
                 encryptCopy(topic, original);
             }
             return true;
@@ -88,12 +91,10 @@ final class EncryptedCopies implements AutoCloseable {
             if (e instanceof RetriableException && !(e instanceof UnknownTopicOrPartitionException)) {
                 throw e;
             }
-            LOG.warn(
-                    "Skipping the topic {}: {} ({}). To allow a copy in clear text, add {} to config.properties.exclude.",
-                    topic,
-                    problem,
-                    e.getMessage(),
-                    ENCRYPTION);
+            String cure = e instanceof AuthorizationException
+                    ? "MirrorMaker needs " + permissions
+                    : "To allow a copy in clear text, add " + ENCRYPTION + " to config.properties.exclude";
+            LOG.warn("Skipping the topic {}: {} ({}). {}.", topic, problem, e.getMessage(), cure);
             return false;
         }
     }
@@ -163,7 +164,7 @@ final class EncryptedCopies implements AutoCloseable {
     }
 
     /** The admin client ends each call after its own timeout. */
-    private static <T> T await(KafkaFuture<T> result) {
+    static <T> T await(KafkaFuture<T> result) {
         try {
             return result.toCompletionStage().toCompletableFuture().join();
         } catch (CompletionException e) {

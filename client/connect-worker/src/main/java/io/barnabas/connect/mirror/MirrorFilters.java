@@ -39,6 +39,10 @@ public final class MirrorFilters {
         return added;
     }
 
+    static boolean areIn(Map<String, String> connector) {
+        return EncryptedTopicFilter.class.getName().equals(connector.get(TOPICS));
+    }
+
     static TopicFilter usersTopicFilter(Map<String, ?> connector) {
         return new AbstractConfig(USERS_FILTERS, connector, false)
                 .getConfiguredInstance(USERS + TOPICS, TopicFilter.class);

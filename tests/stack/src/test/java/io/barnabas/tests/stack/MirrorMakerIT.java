@@ -106,17 +106,19 @@ class MirrorMakerIT {
             Map<String, String> encrypted = Map.of("retention.ms", "-1", "barnabas.encryption", "true");
             fill(ours, "cards", encrypted);
             fill(ours, "clicks", Map.of("retention.ms", "-1", "barnabas.encryption", "false"));
+            String[] flows = {
+                "clusters=apache, ours, safe",
+                "apache.bootstrap.servers=" + apache.bootstrap(),
+                "ours.bootstrap.servers=" + ours.bootstrap(),
+                "safe.bootstrap.servers=" + safe.bootstrap(),
+                "ours->apache.enabled=true",
+                "ours->safe.enabled=true",
+                "emit.heartbeats.enabled=false",
+                "emit.checkpoints.enabled=false"
+            };
 
             // When
-            try (RunningProcess mirrorMaker = mirror(
-                    "clusters=apache, ours, safe",
-                    "apache.bootstrap.servers=" + apache.bootstrap(),
-                    "ours.bootstrap.servers=" + ours.bootstrap(),
-                    "safe.bootstrap.servers=" + safe.bootstrap(),
-                    "ours->apache.enabled=true",
-                    "ours->safe.enabled=true",
-                    "emit.heartbeats.enabled=false",
-                    "emit.checkpoints.enabled=false")) {
+            try (RunningProcess mirrorMaker = mirror(flows)) {
                 // Then
                 awaitRecords(safe, "ours.cards", mirrorMaker);
                 assertEquals(encrypted, ownSettings(safe, "ours.cards"));
@@ -124,6 +126,25 @@ class MirrorMakerIT {
                 assertEquals(Map.of("retention.ms", "-1"), ownSettings(apache, "ours.clicks"));
                 assertTrue(mirrorMaker.said("Skipping the topic cards: it is encrypted"), mirrorMaker::transcript);
                 assertEquals(0, records(apache, "ours.cards"));
+                mirrorMaker.terminate();
+            }
+
+            // When a topic is encrypted between two runs
+            RunningProcess enabled = Installation.run(
+                    work,
+                    "kafka-encryption.sh",
+                    "--bootstrap-server",
+                    ours.bootstrap(),
+                    "--enable",
+                    "--topic",
+                    "clicks");
+            assertEquals(0, enabled.awaitExit(LIMIT), enabled::transcript);
+            write(ours, "clicks");
+            fill(ours, "later", Map.of());
+            try (RunningProcess mirrorMaker = mirror(flows)) {
+                // Then the tasks of the first run do not go on
+                awaitRecords(apache, "ours.later", mirrorMaker);
+                assertEquals(EVENTS.size(), records(apache, "ours.clicks"));
             }
         }
     }
@@ -168,14 +189,18 @@ class MirrorMakerIT {
                     .all()
                     .get();
         }
+        write(cluster, topic);
+        try (KafkaConsumer<String, String> reader = consumer(cluster)) {
+            reader.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(COMMITTED)));
+        }
+    }
+
+    private static void write(BrokerOfProduct cluster, String topic) throws ExecutionException, InterruptedException {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
             for (String event : EVENTS) {
                 producer.send(new ProducerRecord<>(topic, event)).get();
             }
-        }
-        try (KafkaConsumer<String, String> reader = consumer(cluster)) {
-            reader.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(COMMITTED)));
         }
     }
 
