@@ -1,5 +1,6 @@
 package io.barnabas.connect.mirror;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,7 @@ import org.apache.kafka.connect.mirror.SourceAndTarget;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
 import org.apache.kafka.connect.storage.ClusterConfigState;
+import org.apache.kafka.connect.storage.ConfigBackingStore.UpdateListener;
 import org.apache.kafka.connect.storage.KafkaConfigBackingStore;
 import org.apache.kafka.connect.util.SharedTopicAdmin;
 
@@ -43,6 +45,11 @@ public final class StoredConnectors {
                 JsonConverter converter = new JsonConverter()) {
             converter.configure(Map.of("schemas.enable", "false"), false);
             var store = new KafkaConfigBackingStore(converter, worker, null, admin, "stored-connectors-");
+            // The store needs a listener for the deletions, which does nothing here.
+            store.setUpdateListener((UpdateListener) Proxy.newProxyInstance(
+                    UpdateListener.class.getClassLoader(),
+                    new Class<?>[] {UpdateListener.class},
+                    (proxy, method, arguments) -> null));
             store.start();
             try {
                 discard(store, worker, flow);
