@@ -1,0 +1,154 @@
+package io.barnabas.tools.topicbackup;
+
+import io.barnabas.clients.partition.LeaderClient;
+import io.barnabas.common.Durations;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.CorruptRecordException;
+import io.barnabas.common.record.InvalidRecordException;
+import io.barnabas.storage.log.LogConfigKeys;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Copies the records of a run's topics into the store, and decides for each topic whether its base can be continued. */
+final class TopicCopies {
+    /** After so many timeouts in a row the cluster counts as down, because waiting for each further partition could take hours. */
+    private static final int MAX_TIMEOUTS = 8;
+
+    private final TopicBackupOptions options;
+    private final BackupStore store;
+    private final Map<String, String> clientSettings;
+    private final Transfer transfer;
+    private final BackupBases bases;
+    private final BackupReport report;
+    private final Start start;
+    private final AtomicLong objects = new AtomicLong();
+    private final AtomicInteger timeouts = new AtomicInteger();
+
+    /** The id of the run, its start, and the erasures that had ended before it read a record. */
+    record Start(String id, long timeMs, Source.Erasures erasures) {}
+
+    TopicCopies(
+            TopicBackupOptions options,
+            BackupStore store,
+            Map<String, String> clientSettings,
+            Transfer transfer,
+            BackupBases bases,
+            BackupReport report,
+            Start start) {
+        this.options = options;
+        this.store = store;
+        this.clientSettings = clientSettings;
+        this.transfer = transfer;
+        this.bases = bases;
+        this.report = report;
+        this.start = start;
+    }
+
+    /** Returns the topics that were saved. The report has the reason for each other one. */
+    List<SavedTopic> copy(List<Source.LiveTopic> topics, Map<TopicPartition, Map<String, SavedPartition.Commit>> groups)
+            throws IOException, InterruptedException {
+        List<PartitionCopy.Job> jobs = new ArrayList<>();
+        Map<String, Uuid> ids = new HashMap<>();
+        for (Source.LiveTopic live : topics) {
+            if (live.topic().wasEncrypted() && !options.allowUnencrypted) {
+                report.skipped.put(live.topic().name(), Run.ENCRYPTED);
+            } else {
+                ids.put(live.topic().name(), Uuid.fromString(live.topic().id()));
+                jobs.addAll(jobsOf(live, groups));
+            }
+        }
+        Map<TopicPartition, PartitionCopy> copies = new ConcurrentHashMap<>();
+        Map<TopicPartition, SavedPartition> results = new ConcurrentHashMap<>();
+        transfer.forEach("partitions", jobs, LeaderClient.factory(clientSettings, "", ids.keySet()), (job, client) -> {
+            String topic = job.name().topic();
+            if (timeouts.get() >= MAX_TIMEOUTS) {
+                report.skipped.putIfAbsent(topic, "The cluster has stopped responding.");
+            }
+            if (report.skipped.containsKey(topic)) {
+                return;
+            }
+            Leader leader = new RetryingLeader(client, job.name(), ids.get(topic));
+            PartitionCopy copy = new PartitionCopy(
+                    job,
+                    leader,
+                    () -> new ChunkWriter(store, start.id(), objects),
+                    transfer,
+                    System::currentTimeMillis);
+            try {
+                results.put(job.name(), copy.run());
+                copies.put(job.name(), copy);
+                timeouts.set(0);
+            } catch (ApiException | CorruptRecordException | InvalidRecordException e) {
+                boolean isTimeout = e instanceof ApiException api && api.error() == Errors.REQUEST_TIMED_OUT;
+                if (report.skipped.putIfAbsent(topic, Source.reasonOf(e)) == null && isTimeout) {
+                    timeouts.incrementAndGet();
+                }
+            }
+        });
+        List<SavedTopic> saved = new ArrayList<>();
+        for (Source.LiveTopic live : topics) {
+            String name = live.topic().name();
+            if (!report.skipped.containsKey(name)) {
+                List<SavedPartition> partitions = new ArrayList<>();
+                for (int index = 0; index < live.starts().size(); index++) {
+                    TopicPartition partition = new TopicPartition(name, index);
+                    partitions.add(results.get(partition));
+                    report.warnings.addAll(copies.get(partition).warnings());
+                    if (copies.get(partition).hasMissedTombstones()) {
+                        report.fullCopies.put(name, "compaction may have removed tombstones since the last run");
+                    }
+                }
+                saved.add(live.topic().with(partitions));
+            }
+        }
+        return saved;
+    }
+
+    private List<PartitionCopy.Job> jobsOf(
+            Source.LiveTopic live, Map<TopicPartition, Map<String, SavedPartition.Commit>> groups) {
+        SavedTopic topic = live.topic();
+        SavedTopic before = bases.previous(topic.name());
+        List<SavedPartition> continued = List.of();
+        long safeUntilMs = 0;
+        if (before != null && !Accidents.isOtherTopic(before, topic)) {
+            Run base = bases.baseOf(topic.name());
+            continued = before.partitions();
+            if (start.erasures().endedMs().getOrDefault(topic.name(), 0L)
+                    > base.topics().get(topic.name()).erasedMs()) {
+                report.fullCopies.put(topic.name(), "records were erased. Older runs still have them");
+            }
+            // If the policy has changed, or the clock has gone back, nothing tells for how long tombstones were kept.
+            if (tombstoneLifeMs(before) >= 0 && tombstoneLifeMs(topic) >= 0 && base.startedMs() <= start.timeMs()) {
+                long lifeMs = Math.min(tombstoneLifeMs(before), tombstoneLifeMs(topic));
+                safeUntilMs = base.startedMs() + Durations.bounded(lifeMs);
+            }
+        }
+        List<PartitionCopy.Job> jobs = new ArrayList<>();
+        for (int index = 0; index < live.starts().size(); index++) {
+            TopicPartition partition = new TopicPartition(topic.name(), index);
+            jobs.add(new PartitionCopy.Job(
+                    partition,
+                    live.starts().get(index),
+                    live.ends().get(index),
+                    groups.getOrDefault(partition, Map.of()),
+                    index < continued.size() ? continued.get(index) : null,
+                    options.full || report.fullCopies.containsKey(topic.name()),
+                    safeUntilMs,
+                    tombstoneLifeMs(topic)));
+        }
+        return jobs;
+    }
+
+    private static long tombstoneLifeMs(SavedTopic topic) {
+        return topic.hasPolicy("compact") ? topic.number(LogConfigKeys.DELETE_RETENTION_MS, 0) : -1;
+    }
+}
