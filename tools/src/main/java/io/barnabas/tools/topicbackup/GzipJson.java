@@ -19,7 +19,9 @@ import java.util.zip.GZIPOutputStream;
 
 /** The format of summaries, indexes and plans: JSON in gzip, whose checksum and length reveal damage. {@code zcat} shows it. */
 final class GzipJson {
-    private static final int VERSION = 1;
+    /** Version 2 adds fields, which are null or 0 in version 1. Readers reject a field that they do not know. */
+    private static final int VERSION = 2;
+
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
             .disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)
@@ -53,8 +55,8 @@ final class GzipJson {
                 in.transferTo(OutputStream.nullOutputStream());
                 throw new UnusableException(new NewerFormatException(name, version));
             }
-            if (version != VERSION) {
-                throw new UnusableException(name, "it does not have version " + VERSION + " of the format");
+            if (version < 1) {
+                throw new UnusableException(name, "it does not begin with the version of its format");
             }
             parser.nextToken();
             T value = JSON.readValue(parser, type);

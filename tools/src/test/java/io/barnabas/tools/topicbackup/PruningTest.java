@@ -123,7 +123,7 @@ class PruningTest {
 
     private void writeNewer(String key) throws IOException {
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve(key)))) {
-            out.write("2\n{}".getBytes(UTF_8));
+            out.write("3\n{}".getBytes(UTF_8));
         }
     }
 
@@ -137,7 +137,7 @@ class PruningTest {
 
         TerseException refusal = assertThrows(TerseException.class, () -> prune(true, Long.MAX_VALUE));
 
-        assertTrue(refusal.getMessage().contains(name + ".json.gz has format version 2,"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains(name + ".json.gz has format version 3,"), refusal.getMessage());
         assertEquals("run --prune with that release.", refusal.hint());
         assertEquals(List.of(2, 2L), List.of(backups.store.finished().size(), objects()));
     }
@@ -149,7 +149,7 @@ class PruningTest {
         assertFalse(verify());
 
         String text = printed.toString(UTF_8);
-        assertTrue(text.contains("has format version 2,") && !text.contains("DAMAGED"), text);
+        assertTrue(text.contains("has format version 3,") && !text.contains("DAMAGED"), text);
     }
 
     @Test

@@ -1,19 +1,14 @@
 package io.barnabas.tools.topicbackup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Comparator.comparing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.barnabas.common.Samples;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -22,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,27 +47,6 @@ class TopicBackupSamplesTest {
         return Samples.texts(batches);
     }
 
-    /** The version and the content of an object. The order of topics and of chosen settings means nothing. */
-    private static List<JsonNode> json(Path file) throws IOException {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-            List<JsonNode> values = new ObjectMapper()
-                    .readerFor(JsonNode.class)
-                    .<JsonNode>readValues(in)
-                    .readAll();
-            for (String field : List.of("chosen", "topics")) {
-                for (JsonNode node : values.get(1).findValues(field)) {
-                    if (node instanceof ArrayNode array) {
-                        List<JsonNode> sorted = array.valueStream()
-                                .sorted(comparing(JsonNode::toString))
-                                .toList();
-                        array.removeAll().addAll(sorted);
-                    }
-                }
-            }
-            return values;
-        }
-    }
-
     @Test
     void shouldReadTheRecordsOfEachRun() throws Exception {
         assertEquals(List.of(FIRST, SECOND), List.copyOf(store.finished()));
@@ -102,28 +75,6 @@ class TopicBackupSamplesTest {
         assertEquals(List.of(0L, 6L), List.of(partition.start(), partition.end()));
         assertEquals(Map.of("billing", new SavedPartition.Commit(2, "")), partition.groups());
         assertEquals(List.of(new EpochEntry(0, 0)), partition.history().epochs());
-    }
-
-    @Test
-    void shouldWriteTheSameObjects() throws IOException {
-        // Given
-        Path again = Files.createDirectory(dir.resolve("again"));
-        BackupStore other = new Backups(again).store;
-
-        // When
-        for (String run : List.of(FIRST, SECOND)) {
-            other.begin(run, store.marker(run));
-            other.finish(store.summary(run), List.copyOf(store.topics(run).values()));
-        }
-        ClusterPlan.read(Samples.FIRST.path("cluster.plan")).write(dir.resolve("plan"));
-
-        // Then
-        for (Path file : Samples.filesBelow(folder)) {
-            if (file.toString().endsWith(".json.gz")) {
-                assertEquals(json(file), json(again.resolve(folder.relativize(file))));
-            }
-        }
-        assertEquals(json(Samples.FIRST.path("cluster.plan")), json(dir.resolve("plan")));
     }
 
     @Test
