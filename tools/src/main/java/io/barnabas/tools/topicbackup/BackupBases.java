@@ -1,17 +1,15 @@
 package io.barnabas.tools.topicbackup;
 
+import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The earlier runs that a run of {@code --backup} continues. A topic's base is the last run that has it. */
@@ -24,7 +22,7 @@ final class BackupBases {
     /** The state of each topic in its base, unless that run's index is damaged. */
     private final Map<String, SavedTopic> previous = new HashMap<>();
 
-    private List<Run> runs = List.of();
+    private CurrentRuns current;
 
     BackupBases(TopicBackupOptions options, BackupStore store, BackupReport report) {
         this.options = options;
@@ -32,9 +30,13 @@ final class BackupBases {
         this.report = report;
     }
 
-    /** The finished runs, the oldest first. */
+    /** The newest run and the runs with the last copy of a topic, the oldest first. */
     List<Run> runs() {
-        return runs;
+        return current.runs();
+    }
+
+    boolean isFinished(String run) {
+        return current.finished().contains(run);
     }
 
     /** Returns null if no run has the topic. */
@@ -49,29 +51,26 @@ final class BackupBases {
 
     /** Chooses the runs to continue, and announces this run. Returns its id. */
     String begin(String clusterId, Set<String> names) throws IOException {
-        runs = store.runs(damage -> report.warnings.add(damage.getMessage()));
+        current = CurrentRuns.read(store, damage -> report.warnings.add(damage.getMessage()));
+        List<Run> runs = current.runs();
         runs.forEach(run -> throwIfOtherCluster(run.clusterId(), clusterId));
         if (names.isEmpty() && options.selection().hasChoice()) {
             throw new TerseException("No topic matches the selection.", "--include must match the whole name.");
         }
-        NavigableSet<String> ids = new TreeSet<>(store.finished());
-        for (String started : store.started().keySet()) {
-            if (ids.add(started)) {
-                try {
-                    throwIfOtherCluster(store.marker(started).clusterId(), clusterId);
-                } catch (UnusableException ignored) {
-                    // The marker belongs to a run that has never finished, so nothing depends on it.
-                }
+        for (String started : current.unfinished()) {
+            try {
+                throwIfOtherCluster(store.marker(started).clusterId(), clusterId);
+            } catch (UnusableException ignored) {
+                // The marker belongs to a run that has never finished, so nothing depends on it.
             }
         }
-        String id = (ids.isEmpty() ? 1 : Run.sequence(ids.last()) + 1) + "-"
-                + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
+        String id = current.nextSequence() + "-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
         names.forEach(name -> Run.lastWith(name, runs).ifPresent(run -> bases.put(name, run)));
         Set<String> baseIds = bases.values().stream().map(Run::id).collect(Collectors.toSet());
-        store.begin(id, new BackupStore.Marker(clusterId, baseIds));
-        // Pruning deletes a run's summary before it reads the markers. So it has seen this marker, or the base is
-        // missing now.
-        if (!store.finished().containsAll(baseIds)) {
+        store.begin(id, new BackupStore.Marker(clusterId, baseIds, current.ids()));
+        // Pruning deletes or changes a run's summary before it reads the markers. So it has seen this marker, or the
+        // base is different now.
+        if (!store.runs(baseIds, damage -> {}).containsAll(bases.values())) {
             throw new TerseException(
                     "A run that this one would continue has just been pruned. Start the backup again.");
         }
@@ -101,12 +100,13 @@ final class BackupBases {
 
     /** Keeps this run from referring to objects that somebody has deleted, as a bucket's lifecycle rule would. */
     private void findMissingObjects() throws IOException {
-        Set<String> present = new HashSet<>();
-        store.listData((run, entry) -> present.add(entry.key() + " " + entry.sizeBytes()));
+        Map<String, ObjectStore.Entry> present = store.listAround(previous.values().stream()
+                .flatMap(topic -> topic.chunks().stream())
+                .toList());
         for (SavedTopic topic : previous.values()) {
-            if (topic.partitions().stream()
-                    .flatMap(partition -> partition.chunks().stream())
-                    .anyMatch(chunk -> !present.contains(chunk.key() + " " + chunk.storedBytes()))) {
+            if (topic.chunks().stream()
+                    .anyMatch(chunk -> !present.containsKey(chunk.key())
+                            || present.get(chunk.key()).sizeBytes() != chunk.storedBytes())) {
                 report.warnings.add(
                         "Objects with older records of " + topic.name() + " are missing in the store, or are cut off.");
                 report.fullCopies.put(topic.name(), "objects are missing");

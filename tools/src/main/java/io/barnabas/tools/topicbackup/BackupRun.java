@@ -88,6 +88,7 @@ final class BackupRun {
                 .flatMap(partition -> partition.chunks().stream())
                 .filter(chunk -> chunk.run().equals(id))
                 .toList();
+        List<SavedTopic> merged = copies.mergeSmallObjects(saved);
         Run run = new Run(
                 id,
                 clusterId,
@@ -99,7 +100,7 @@ final class BackupRun {
                 erasures.requiredMs(),
                 report.groupFailures.isEmpty(),
                 added.stream().mapToLong(Chunk::storedBytes).sum());
-        store.finish(run, saved);
+        store.finish(run, merged);
         report.print(
                 run,
                 store.url(),
@@ -122,8 +123,7 @@ final class BackupRun {
             // The cluster forgets old erasures.
             erasedMs = Math.max(erasedMs, summary.erasedMs());
             accidents.addAll(summary.accidents());
-            accidents.removeIf(
-                    old -> bases.runs().stream().noneMatch(run -> run.id().equals(old.lastRunBefore())));
+            accidents.removeIf(old -> !bases.isFinished(old.lastRunBefore()));
         }
         if (bases.previous(name) != null) {
             Accidents.between(bases.previous(name), topic, startedMs).ifPresent(what -> {

@@ -1,33 +1,29 @@
 package io.barnabas.tools.topicbackup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.barnabas.common.record.Compression;
-import io.barnabas.common.record.MemoryRecords;
-import io.barnabas.common.record.Record;
-import io.barnabas.common.record.RecordBatch;
-import io.barnabas.common.record.RecordBatchBuilder;
-import io.barnabas.common.record.TimestampType;
-import io.barnabas.common.record.compression.Zstd;
 import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.tools.TerseException;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
@@ -49,22 +45,30 @@ final class BackupStore implements Closeable {
     private static final Pattern DATA_KEY =
             Pattern.compile(DATA + "(" + Run.ID + ")/(\\d+\\.log\\.zst|index\\.json\\.gz)(\\.tmp)?");
 
+    /** For more runs than these, one listing of all objects needs fewer requests than a listing of each run. */
+    private static final int MAX_RUNS_LISTED_ALONE = 500;
+
     private final ObjectStore objects;
     private final String url;
+    private final Downloads downloads = new Downloads();
 
     /**
      * Announces a run, so that pruning spares its objects while it is unfinished.
      *
      * @param bases the ids of the runs whose objects it may refer to
+     * @param current the earlier runs that {@link CurrentRuns} must still read. Null in version 1
      */
-    record Marker(@JsonProperty("clusterId") String clusterId, @JsonProperty("bases") Set<String> bases) {}
+    record Marker(
+            @JsonProperty("clusterId") String clusterId,
+            @JsonProperty("bases") Set<String> bases,
+            @JsonProperty("current") Set<String> current) {}
 
-    private record Index(@JsonProperty("topics") List<SavedTopic> topics) {}
-
-    /** Receives batches that are valid until it drops them, and that it may change. */
-    @FunctionalInterface
-    interface BatchConsumer {
-        void accept(RecordBatch batch) throws IOException, InterruptedException;
+    private record Index(@JsonProperty("topics") List<SavedTopic> topics) {
+        SortedMap<String, SavedTopic> byName() {
+            SortedMap<String, SavedTopic> byName = new TreeMap<>();
+            topics.forEach(topic -> byName.put(topic.name(), topic));
+            return byName;
+        }
     }
 
     BackupStore(ObjectStore objects, String url) {
@@ -119,18 +123,42 @@ final class BackupStore implements Closeable {
         });
     }
 
+    /** Lists the objects of the runs that have written these chunks, and maybe further ones, by key. */
+    Map<String, ObjectStore.Entry> listAround(Collection<Chunk> chunks) throws IOException {
+        Set<String> folders =
+                chunks.stream().map(chunk -> DATA + chunk.run() + "/").collect(Collectors.toSet());
+        Map<String, ObjectStore.Entry> entries = new ConcurrentHashMap<>();
+        downloads.inOrder(
+                folders.size() > MAX_RUNS_LISTED_ALONE ? Set.of(DATA) : folders,
+                folder -> 0,
+                folder -> {
+                    objects.list(folder, entry -> entries.put(entry.key(), entry));
+                    return folder;
+                },
+                (folder, listed) -> listed.get());
+        return entries;
+    }
+
     /** Reads the summaries of the finished runs, the oldest first. Unusable ones go to the handler instead. */
     List<Run> runs(Consumer<UnusableException> onUnusable) throws IOException {
+        return runs(finished(), onUnusable);
+    }
+
+    /** The same for some of the runs. */
+    List<Run> runs(Collection<String> ids, Consumer<UnusableException> onUnusable) throws IOException {
         List<Run> runs = new ArrayList<>();
-        for (String id : finished()) {
+        Map<String, UnusableException> unusable = new TreeMap<>(Run.ORDER);
+        readAll(ids, BackupStore::summaryKey, Run.class, (id, summary) -> {
             try {
-                runs.add(summary(id));
+                runs.add(summary.get());
             } catch (UnusableException e) {
-                // A run that is gone now has been pruned since the listing.
-                if (finished().contains(id)) {
-                    onUnusable.accept(e);
-                }
+                unusable.put(id, e);
             }
+        });
+        if (!unusable.isEmpty()) {
+            // A run that is gone now has been pruned since the listing.
+            unusable.keySet().retainAll(finished());
+            unusable.values().forEach(onUnusable);
         }
         return runs;
     }
@@ -143,16 +171,24 @@ final class BackupStore implements Closeable {
         return read(markerKey(run), Marker.class);
     }
 
-    /** @throws UnusableException if the marker or index with this key is missing, damaged or of a newer release */
-    void check(String key) throws IOException {
-        read(key, Void.class);
+    /** Reads markers or indexes, only to find out whether they are missing, damaged or of a newer release. */
+    void check(Collection<String> keys, Downloads.Receiver<String, Void> receiver) throws IOException {
+        readAll(keys, key -> key, Void.class, receiver);
     }
 
     /** Reads the topics of a run, by name. */
     SortedMap<String, SavedTopic> topics(String run) throws IOException {
-        SortedMap<String, SavedTopic> topics = new TreeMap<>();
-        read(indexKey(run), Index.class).topics().forEach(topic -> topics.put(topic.name(), topic));
-        return topics;
+        return read(indexKey(run), Index.class).byName();
+    }
+
+    /** The same for several runs, in their order. */
+    void topics(Collection<String> runs, Downloads.Receiver<String, SortedMap<String, SavedTopic>> receiver)
+            throws IOException {
+        readAll(
+                runs,
+                BackupStore::indexKey,
+                Index.class,
+                (run, index) -> receiver.accept(run, () -> index.get().byName()));
     }
 
     void begin(String run, Marker marker) throws IOException {
@@ -166,7 +202,9 @@ final class BackupStore implements Closeable {
      */
     void finish(Run run, List<SavedTopic> topics) throws IOException {
         put(indexKey(run.id()), GzipJson.encode(new Index(topics)));
-        if (!started().containsKey(run.id())) {
+        try {
+            marker(run.id());
+        } catch (UnusableException e) {
             throw new TerseException(
                     "The marker of run " + run.id() + " is gone from " + url + ", so the run was not saved.",
                     "--prune removes a run that has written nothing for a day. Or the folder's volume was unmounted.");
@@ -183,8 +221,23 @@ final class BackupStore implements Closeable {
     }
 
     private <T> T read(String key, Class<T> type) throws IOException {
+        return GzipJson.decode(nameOf(key), load(key), type);
+    }
+
+    /** Only the receiver's thread decodes, because a decoded index takes many times the memory of its object. */
+    private <T> void readAll(
+            Collection<String> ids, UnaryOperator<String> keys, Class<T> type, Downloads.Receiver<String, T> receiver)
+            throws IOException {
+        downloads.inOrder(
+                ids,
+                id -> 0,
+                id -> load(keys.apply(id)),
+                (id, bytes) -> receiver.accept(id, () -> GzipJson.decode(nameOf(keys.apply(id)), bytes.get(), type)));
+    }
+
+    private byte[] load(String key) throws IOException {
         try (InputStream in = open(key, Integer.MAX_VALUE)) {
-            return GzipJson.decode(nameOf(key), in.readAllBytes(), type);
+            return in.readAllBytes();
         }
     }
 
@@ -201,24 +254,19 @@ final class BackupStore implements Closeable {
     }
 
     /**
-     * Reads the batches of a chunk, without the records outside its range.
+     * Reads the batches of chunks in their order, without the records outside their ranges.
      *
-     * @throws UnusableException before the first batch, if the object is missing or has changed
+     * @throws UnusableException before the first batch of an object that is missing or has changed
      */
-    void read(Chunk chunk, BatchConsumer consumer) throws IOException, InterruptedException {
-        for (RecordBatch batch : new MemoryRecords(load(chunk)).batches()) {
-            if (batch.baseOffset() >= chunk.from() && batch.lastOffset() < chunk.to()) {
-                consumer.accept(batch);
-            } else if (batch.lastOffset() >= chunk.from() && batch.baseOffset() < chunk.to()) {
-                RecordBatch part = cut(batch, Math.max(chunk.from(), batch.baseOffset()), chunk.to());
-                if (part != null) {
-                    consumer.accept(part);
-                }
-            }
-        }
+    void read(List<Chunk> chunks, ChunkReader.BatchConsumer consumer) throws IOException {
+        downloads.inOrder(
+                chunks,
+                Chunk::storedBytes,
+                this::load,
+                (chunk, object) -> ChunkReader.read(chunk, object.get(), consumer));
     }
 
-    private ByteBuffer load(Chunk chunk) throws IOException {
+    private byte[] load(Chunk chunk) throws IOException {
         byte[] stored = new byte[chunk.storedBytes()];
         try (InputStream in = open(chunk.key(), stored.length + 1L)) {
             if (in.readNBytes(stored, 0, stored.length) < stored.length || in.read() >= 0) {
@@ -228,11 +276,7 @@ final class BackupStore implements Closeable {
         if (checksum(stored) != chunk.checksum()) {
             throw new UnusableException(nameOf(chunk.key()), "its checksum is wrong");
         }
-        byte[] batches = new byte[chunk.objectBytes()];
-        try (InputStream in = Zstd.decompress(ByteBuffer.wrap(stored))) {
-            new DataInputStream(in).readFully(batches);
-        }
-        return ByteBuffer.wrap(batches);
+        return stored;
     }
 
     static long checksum(byte[] bytes) {
@@ -241,22 +285,9 @@ final class BackupStore implements Closeable {
         return checksum.getValue();
     }
 
-    /** Returns a batch of the records in a range of offsets, or null if there are none. */
-    private static RecordBatch cut(RecordBatch batch, long from, long to) {
-        RecordBatchBuilder part = new RecordBatchBuilder(Compression.of(batch.compressionType())).baseOffset(from);
-        if (batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
-            part.logAppendTime(batch.maxTimestamp());
-        }
-        for (Record record : batch) {
-            if (record.offset() >= from && record.offset() < to) {
-                part.append(record);
-            }
-        }
-        return part.build().firstBatch();
-    }
-
     @Override
     public void close() {
+        downloads.close();
         objects.close();
     }
 }

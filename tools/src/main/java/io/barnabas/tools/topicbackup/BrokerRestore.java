@@ -160,10 +160,10 @@ final class BrokerRestore {
         PlatformFiles.deleteTree(folder);
         Files.createDirectory(folder);
         try (LogWriter writer = new LogWriter(folder, log.topic(), log.saved().start())) {
-            for (Chunk chunk : log.saved().chunks()) {
-                transfer.count(chunk.bytes());
-                store.read(chunk, writer::add);
-            }
+            store.read(log.saved().chunks(), batch -> {
+                transfer.count(batch.sizeInBytes());
+                writer.add(batch);
+            });
             if (log.name().topic().equals(InternalTopics.GROUP_METADATA)) {
                 List<Record> records = commits.get(log.name().partition());
                 for (int from = 0; from < records.size(); from += COMMITS_PER_BATCH) {

@@ -115,7 +115,7 @@ final class Inspection extends Report {
             transfer.forEach("objects of run " + run, unread, chunk -> {
                 try {
                     transfer.count(chunk.bytes());
-                    store.read(chunk, RecordBatch::ensureValid);
+                    store.read(List.of(chunk), RecordBatch::ensureValid);
                 } catch (UnusableException e) {
                     damaged.put(chunk.key(), e.getMessage());
                 }

@@ -76,14 +76,12 @@ final class PartitionRestore {
     Map<String, OffsetAndMetadata> run() throws IOException, InterruptedException {
         saved.groups().values().forEach(commit -> commitsAhead.add(commit.offset()));
         existing = leader.settledEnd();
-        for (Chunk chunk : saved.chunks()) {
-            store.read(chunk, source -> {
-                transfer.count(source.sizeInBytes());
-                for (Iterator<Record> records = source.iterator(buffers); records.hasNext(); ) {
-                    add(records.next(), source.compressionType());
-                }
-            });
-        }
+        store.read(saved.chunks(), source -> {
+            transfer.count(source.sizeInBytes());
+            for (Iterator<Record> records = source.iterator(buffers); records.hasNext(); ) {
+                add(records.next(), source.compressionType());
+            }
+        });
         flush();
         expect(leader.settledEnd(), next);
         Map<String, OffsetAndMetadata> offsets = new HashMap<>();

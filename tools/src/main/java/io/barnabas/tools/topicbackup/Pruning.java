@@ -151,15 +151,15 @@ final class Pruning extends Report {
 
     /** Fails if a newer release has written a part of a run. That run may still be needed. */
     private void throwIfNewer(String run) throws IOException {
-        for (String key : List.of(BackupStore.markerKey(run), BackupStore.indexKey(run))) {
+        store.check(List.of(BackupStore.markerKey(run), BackupStore.indexKey(run)), (key, content) -> {
             try {
-                store.check(key);
+                content.get();
             } catch (UnusableException e) {
                 if (e.isNewer()) {
                     throw unknownNeeds(e);
                 }
             }
-        }
+        });
     }
 
     private static TerseException unknownNeeds(UnusableException unusable) {

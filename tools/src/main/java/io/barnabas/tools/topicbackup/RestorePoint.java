@@ -373,7 +373,7 @@ final class RestorePoint {
         long[] found = {-1};
         for (Chunk chunk : chunks) {
             if (chunk.maxTimestamp() > timeMs) {
-                store.read(chunk, batch -> {
+                store.read(List.of(chunk), batch -> {
                     if (found[0] < 0 && batch.maxTimestamp() > timeMs) {
                         for (Record record : batch) {
                             found[0] = found[0] < 0 && record.timestamp() > timeMs ? record.offset() : found[0];

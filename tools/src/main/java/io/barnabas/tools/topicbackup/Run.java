@@ -17,7 +17,7 @@ import java.util.SortedMap;
  * @param skipped the selected topics that are not in this run, each with the reason
  * @param erasures for each topic with an erasure, a time that only copies from after its last erasure have reached
  * @param hasAllGroups false if the offsets of some groups could not be read
- * @param addedBytes the size of the objects with records that this run wrote
+ * @param addedBytes the size of the objects with the records that this run has added
  */
 record Run(
         @JsonProperty("id") String id,

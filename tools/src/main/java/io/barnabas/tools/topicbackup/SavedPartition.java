@@ -47,6 +47,10 @@ record SavedPartition(
         }
     }
 
+    SavedPartition withChunks(List<Chunk> otherChunks) {
+        return new SavedPartition(start, end, otherChunks, history, groups);
+    }
+
     long records() {
         return chunks.stream().mapToLong(Chunk::records).sum();
     }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The state of a topic in one run.
@@ -67,6 +68,21 @@ record SavedTopic(
         Set<String> alsoChosen = new TreeSet<>(chosen);
         alsoChosen.add(setting);
         return new SavedTopic(name, id, replicationFactor, changed, alsoChosen, partitions);
+    }
+
+    /** Returns the topic with other chunks, or with none, in the place of each chunk. */
+    SavedTopic replacing(Function<Chunk, List<Chunk>> replacements) {
+        return with(partitions.stream()
+                .map(each -> each.withChunks(each.chunks().stream()
+                        .flatMap(chunk -> replacements.apply(chunk).stream())
+                        .toList()))
+                .toList());
+    }
+
+    List<Chunk> chunks() {
+        return partitions.stream()
+                .flatMap(partition -> partition.chunks().stream())
+                .toList();
     }
 
     long records() {

@@ -59,8 +59,10 @@ public final class TopicBackupCommand extends AdminTool {
             new ClusterRestore(options, out).zooKeeper();
             return SUCCESS;
         }
-        Transfer transfer =
-                new Transfer(isOnTerminal ? err : null, options.rateLimit == null ? 0 : options.rateLimit * 1e6);
+        Transfer transfer = new Transfer(
+                isOnTerminal ? err : null,
+                options.rateLimit == null ? 0 : options.rateLimit * 1e6,
+                options.backup ? Transfer.WRITING_THREADS : Downloads.IN_FLIGHT);
         try (BackupStore store = openStore()) {
             if (options.backup) {
                 Map<String, String> settings = clientSettings();

@@ -113,6 +113,10 @@ final class TopicCopies {
         return saved;
     }
 
+    List<SavedTopic> mergeSmallObjects(List<SavedTopic> topics) throws IOException, InterruptedException {
+        return new ChunkMerge(store, () -> new ChunkWriter(store, start.id(), objects), transfer).apply(topics);
+    }
+
     private List<PartitionCopy.Job> jobsOf(
             Source.LiveTopic live, Map<TopicPartition, Map<String, SavedPartition.Commit>> groups) {
         SavedTopic topic = live.topic();

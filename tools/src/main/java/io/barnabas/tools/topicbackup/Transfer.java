@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,11 +19,12 @@ import java.util.function.Supplier;
 
 /** Runs the work on partitions or objects on a few threads, limits its rate, and shows its progress on a terminal. */
 final class Transfer {
-    /** Each thread holds one object, so this bounds the heap. More threads than cores hide the latency of the brokers and the store. */
-    private static final int THREADS = 4;
+    /** Each thread of a backup holds the object that it writes, so this bounds the heap. */
+    static final int WRITING_THREADS = 4;
 
     private static final long REDRAW_MS = 250;
 
+    private final int maxThreads;
     private final TerminalLine line;
     private final double bytesPerSecond;
     private final AtomicLong bytes = new AtomicLong();
@@ -47,8 +47,10 @@ final class Transfer {
     /**
      * @param terminal null if there is none
      * @param bytesPerSecond 0 for no limit
+     * @param maxThreads more threads than cores hide the latency of the brokers and the store
      */
-    Transfer(PrintStream terminal, double bytesPerSecond) {
+    Transfer(PrintStream terminal, double bytesPerSecond, int maxThreads) {
+        this.maxThreads = maxThreads;
         this.line = terminal == null ? null : new TerminalLine(terminal);
         this.bytesPerSecond = bytesPerSecond;
     }
@@ -79,9 +81,9 @@ final class Transfer {
             throws IOException, InterruptedException {
         Queue<T> waiting = new ConcurrentLinkedQueue<>(items);
         AtomicLong done = new AtomicLong();
-        ExecutorService pool = Executors.newFixedThreadPool(THREADS);
+        ExecutorService pool = Executors.newFixedThreadPool(maxThreads);
         CompletionService<Void> threads = new ExecutorCompletionService<>(pool);
-        int running = Math.min(THREADS, items.size());
+        int running = Math.min(maxThreads, items.size());
         for (int i = 0; i < running; i++) {
             var unused = threads.submit(() -> {
                 try (LeaderClient client = clients.get()) {
@@ -97,18 +99,13 @@ final class Transfer {
             while (running > 0) {
                 Future<Void> ended = threads.poll(REDRAW_MS, TimeUnit.MILLISECONDS);
                 if (ended != null) {
-                    ended.get();
+                    Downloads.await(ended);
                     running--;
                 } else if (line != null) {
                     line.show(Quantities.count(done.get()) + " of " + Quantities.count(items.size()) + " " + what
                             + " done, " + Quantities.bytes(bytes.get()) + " of records so far");
                 }
             }
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException failure) {
-                throw failure;
-            }
-            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
         } finally {
             waiting.clear();
             pool.shutdownNow();

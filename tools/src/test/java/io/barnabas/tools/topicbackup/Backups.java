@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A store in a folder, to which tests add runs of {@link FakeLog}s. */
 final class Backups {
-    static final Transfer TRANSFER = new Transfer(null, 0);
+    static final Transfer TRANSFER = new Transfer(null, 0, Transfer.WRITING_THREADS);
 
     final BackupStore store;
     final List<Run> runs = new ArrayList<>();
@@ -66,13 +66,24 @@ final class Backups {
         return saved;
     }
 
+    SavedTopic merge(SavedTopic topic) throws IOException, InterruptedException {
+        return new ChunkMerge(store, () -> new ChunkWriter(store, nextId(), objects), TRANSFER)
+                .apply(List.of(topic))
+                .get(0);
+    }
+
     /** Makes a run of the topic orders. */
     Run run(long endedMs, FakeLog... partitions) throws IOException, InterruptedException {
         return run(endedMs, Map.of("orders", List.of(partitions)));
     }
 
     Run run(long endedMs, Map<String, List<FakeLog>> topics) throws IOException, InterruptedException {
-        store.begin(nextId(), new BackupStore.Marker("cluster", Set.of()));
+        store.begin(
+                nextId(),
+                new BackupStore.Marker(
+                        "cluster",
+                        Set.of(),
+                        CurrentRuns.read(store, unusable -> {}).ids()));
         SortedMap<String, Run.Topic> summaries = new TreeMap<>();
         for (String name : topics.keySet()) {
             SavedTopic before = last.get(name);
@@ -102,9 +113,7 @@ final class Backups {
 
     List<String> values(SavedPartition partition) throws IOException, InterruptedException {
         List<RecordBatch> batches = new ArrayList<>();
-        for (Chunk chunk : partition.chunks()) {
-            store.read(chunk, batches::add);
-        }
+        store.read(partition.chunks(), batches::add);
         return FakeLog.values(batches);
     }
 }

@@ -54,9 +54,7 @@ class BrokerRestoreTest {
     /** Returns the batches of each segment, as "base offset of the segment: first-last (records)". */
     private List<String> write(SavedPartition saved) throws Exception {
         try (LogWriter writer = new LogWriter(dir, Backups.topic("orders", Map.of(), List.of()), saved.start())) {
-            for (Chunk chunk : saved.chunks()) {
-                backups.store.read(chunk, writer::add);
-            }
+            backups.store.read(saved.chunks(), writer::add);
             writer.finish(saved.end());
         }
         List<String> found = new ArrayList<>();

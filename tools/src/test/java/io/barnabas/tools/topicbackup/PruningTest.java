@@ -96,7 +96,7 @@ class PruningTest {
         SavedPartition continued = backups.last.get("orders").partitions().get(0);
         backups.last.clear();
         backups.run(200, log);
-        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(base.id())));
+        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(base.id()), null));
         SavedPartition unfinished = backups.copy(log.write(1), continued);
         long writtenMs = backups.store.started().lastEntry().getValue().modifiedMs();
 

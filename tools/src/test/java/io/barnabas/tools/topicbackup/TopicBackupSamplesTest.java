@@ -41,9 +41,7 @@ class TopicBackupSamplesTest {
 
     private List<String> records(String run, String topic) throws Exception {
         List<RecordBatch> batches = new ArrayList<>();
-        for (Chunk chunk : store.topics(run).get(topic).partitions().get(0).chunks()) {
-            store.read(chunk, batches::add);
-        }
+        store.read(store.topics(run).get(topic).chunks(), batches::add);
         return Samples.texts(batches);
     }
 
@@ -64,7 +62,7 @@ class TopicBackupSamplesTest {
         SavedPartition partition = payments.partitions().get(0);
 
         // Then
-        assertEquals(new BackupStore.Marker(CLUSTER, Set.of(FIRST)), store.marker(SECOND));
+        assertEquals(new BackupStore.Marker(CLUSTER, Set.of(FIRST), null), store.marker(SECOND));
         assertEquals(
                 new Run.Topic(1, 3, 231, 1799433361972L, List.of()),
                 run.topics().get("orders"));
