@@ -58,6 +58,8 @@ public final class S3Store implements ObjectStore {
     /** Created by the first call, because the search for the region may block and fail. */
     private volatile @Nullable S3Client client;
 
+    private volatile boolean hasKeptVersions;
+
     S3Store(StoreSettings settings, Duration stallLimit) {
         String[] parts = settings.url().substring("s3://".length()).split("/", 2);
         this.settings = settings;
@@ -142,12 +144,21 @@ public final class S3Store implements ObjectStore {
     @Override
     public void delete(String key) throws IOException {
         try {
-            client().deleteObject(request -> request.bucket(bucket).key(prefix + key));
+            var response =
+                    client().deleteObject(request -> request.bucket(bucket).key(prefix + key));
+            if (Boolean.TRUE.equals(response.deleteMarker())) {
+                hasKeptVersions = true;
+            }
         } catch (NoSuchKeyException expected) {
             // Amazon reports success for a missing object, but Google does not.
         } catch (SdkException e) {
             throw S3Failures.explain(e, settings, "s3:DeleteObject");
         }
+    }
+
+    @Override
+    public boolean hasKeptVersions() {
+        return hasKeptVersions;
     }
 
     @Override

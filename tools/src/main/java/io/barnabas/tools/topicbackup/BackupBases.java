@@ -98,18 +98,19 @@ final class BackupBases {
         }
     }
 
-    /** Keeps this run from referring to objects that somebody has deleted, as a bucket's lifecycle rule would. */
+    /** Keeps this run from referring to objects that are damaged, or that somebody has deleted, as a bucket's lifecycle rule would. */
     private void findMissingObjects() throws IOException {
         Map<String, ObjectStore.Entry> present = store.listAround(previous.values().stream()
                 .flatMap(topic -> topic.chunks().stream())
                 .toList());
         for (SavedTopic topic : previous.values()) {
-            if (topic.chunks().stream()
-                    .anyMatch(chunk -> !present.containsKey(chunk.key())
-                            || present.get(chunk.key()).sizeBytes() != chunk.storedBytes())) {
-                report.warnings.add(
-                        "Objects with older records of " + topic.name() + " are missing in the store, or are cut off.");
-                report.fullCopies.put(topic.name(), "objects are missing");
+            for (Chunk chunk : topic.chunks()) {
+                if (Damage.isKnown(store, chunk, present)) {
+                    report.warnings.add("Objects with older records of " + topic.name()
+                            + " are missing in the store, or are damaged.");
+                    report.fullCopies.put(topic.name(), "objects are missing or damaged");
+                    break;
+                }
             }
         }
     }

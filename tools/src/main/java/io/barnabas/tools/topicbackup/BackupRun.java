@@ -126,7 +126,7 @@ final class BackupRun {
             accidents.removeIf(old -> !bases.isFinished(old.lastRunBefore()));
         }
         if (bases.previous(name) != null) {
-            Accidents.between(bases.previous(name), topic, startedMs).ifPresent(what -> {
+            Accidents.between(bases.previous(name), topic, startedMs, store).ifPresent(what -> {
                 accidents.add(new Run.Accident(base.id(), what));
                 report.warnings.add("The topic " + name + " " + what + ". Run " + base.id()
                         + " has its records from before, and --prune keeps that run.");

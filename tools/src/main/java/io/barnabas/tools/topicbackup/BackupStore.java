@@ -1,6 +1,7 @@
 package io.barnabas.tools.topicbackup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.tools.TerseException;
 import java.io.ByteArrayInputStream;
@@ -10,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -27,11 +29,12 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
- * The objects of a backup. Each is written once, under a key with the id of its run. Thread-safe.
+ * The objects of a backup. Each has the id of its run in its key, and only pruning changes one. Thread-safe.
  *
  * <pre>
  * started/RUN.json.gz      the {@link Marker}, written first
  * data/RUN/N.log.zst       the records of one {@link Chunk}
+ * data/RUN/N.damaged       an empty note that this object was found damaged
  * data/RUN/index.json.gz   all {@link SavedTopic}s of the run
  * runs/RUN.json.gz         the {@link Run}, written last
  * </pre>
@@ -43,7 +46,7 @@ final class BackupStore implements Closeable {
     private static final String JSON = ".json.gz";
     private static final Pattern RUN_KEY = Pattern.compile("\\w+/(" + Run.ID + ")\\.json\\.gz");
     private static final Pattern DATA_KEY =
-            Pattern.compile(DATA + "(" + Run.ID + ")/(\\d+\\.log\\.zst|index\\.json\\.gz)(\\.tmp)?");
+            Pattern.compile(DATA + "(" + Run.ID + ")/(\\d+\\.(log\\.zst|damaged)|index\\.json\\.gz)(\\.tmp)?");
 
     /** For more runs than these, one listing of all objects needs fewer requests than a listing of each run. */
     private static final int MAX_RUNS_LISTED_ALONE = 500;
@@ -51,6 +54,7 @@ final class BackupStore implements Closeable {
     private final ObjectStore objects;
     private final String url;
     private final Downloads downloads = new Downloads();
+    private final Map<String, String> damage = new ConcurrentHashMap<>();
 
     /**
      * Announces a run, so that pruning spares its objects while it is unfinished.
@@ -212,6 +216,22 @@ final class BackupStore implements Closeable {
         put(summaryKey(run.id()), GzipJson.encode(run));
     }
 
+    /**
+     * Takes topics out of a run's summary, so that their objects can be deleted. The index still lists them, because a
+     * backup that has read the old summary may need it.
+     */
+    void giveUp(String run, Set<String> topics) throws IOException {
+        ObjectNode summary = read(summaryKey(run), ObjectNode.class);
+        summary.withObjectProperty("topics").remove(topics);
+        topics.forEach(topic -> summary.withObjectProperty("skipped").put(topic, Run.PRUNED));
+        put(summaryKey(run), GzipJson.encode(summary));
+    }
+
+    /** Whether the store has kept an earlier version of an object that this command has deleted. */
+    boolean hasKeptVersions() {
+        return objects.hasKeptVersions();
+    }
+
     void put(String key, byte[] bytes) throws IOException {
         objects.put(key, bytes.length, () -> new ByteArrayInputStream(bytes));
     }
@@ -236,14 +256,8 @@ final class BackupStore implements Closeable {
     }
 
     private byte[] load(String key) throws IOException {
-        try (InputStream in = open(key, Integer.MAX_VALUE)) {
+        try (InputStream in = objects.get(key, 0, Integer.MAX_VALUE)) {
             return in.readAllBytes();
-        }
-    }
-
-    private InputStream open(String key, long length) throws IOException {
-        try {
-            return objects.get(key, 0, length);
         } catch (NoSuchFileException e) {
             throw new UnusableException(nameOf(key), "it is missing");
         }
@@ -268,15 +282,34 @@ final class BackupStore implements Closeable {
 
     private byte[] load(Chunk chunk) throws IOException {
         byte[] stored = new byte[chunk.storedBytes()];
-        try (InputStream in = open(chunk.key(), stored.length + 1L)) {
+        try (InputStream in = objects.get(chunk.key(), 0, stored.length + 1L)) {
             if (in.readNBytes(stored, 0, stored.length) < stored.length || in.read() >= 0) {
-                throw new UnusableException(nameOf(chunk.key()), "its size is wrong");
+                throw damaged(chunk, "its size is wrong");
             }
+        } catch (NoSuchFileException e) {
+            throw damaged(chunk, "it is missing");
         }
         if (checksum(stored) != chunk.checksum()) {
-            throw new UnusableException(nameOf(chunk.key()), "its checksum is wrong");
+            throw damaged(chunk, "its checksum is wrong");
         }
         return stored;
+    }
+
+    private UnusableException damaged(Chunk chunk, String reason) {
+        var failure = new UnusableException(
+                nameOf(chunk.key()),
+                reason,
+                "--restore or --plan-cluster with --skip-damaged restores the other records.");
+        damage.put(chunk.key(), failure.getMessage());
+        return failure;
+    }
+
+    /**
+     * The objects with records that this command has found missing or changed: a sentence for each, by key. Any other
+     * failure, such as a timeout or a denial, says nothing about the object.
+     */
+    Map<String, String> damage() {
+        return Collections.unmodifiableMap(damage);
     }
 
     static long checksum(byte[] bytes) {

@@ -32,6 +32,10 @@ record Chunk(
         return BackupStore.DATA + run + "/" + number + ".log.zst";
     }
 
+    String noteKey() {
+        return BackupStore.DATA + run + "/" + number + ".damaged";
+    }
+
     /** Returns the parts of the chunks in a range of offsets. The size of a chunk that is cut is estimated, because it is not read. */
     static List<Chunk> within(List<Chunk> chunks, long from, long to) {
         return chunks.stream()

@@ -1,22 +1,14 @@
 package io.barnabas.tools.topicbackup;
 
 import io.barnabas.common.Quantities;
-import io.barnabas.common.record.RecordBatch;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.Report.Column;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Stream;
 
-/** {@code --list} and {@code --verify}, which only read the store. */
+/** {@code --list}: shows the runs of a backup, and their topics. */
 final class Inspection extends Report {
     private final BackupStore store;
 
@@ -48,7 +40,10 @@ final class Inspection extends Report {
                         new Column<>("ADDED", run -> Quantities.bytes(run.addedBytes())),
                         new Column<>(
                                 "NOT-SAVED",
-                                run -> some(List.copyOf(run.skipped().keySet())))));
+                                run -> some(run.skipped().keySet().stream()
+                                        .filter(name ->
+                                                !Run.PRUNED.equals(run.skipped().get(name)))
+                                        .toList()))));
         topics(List.of(shown), selection);
         sentences(
                 "Topics that run " + shown.id() + " lacks",
@@ -87,57 +82,5 @@ final class Inspection extends Report {
                                 .map(each -> row.name + " " + each.what() + " after run " + each.lastRunBefore() + "."))
                         .distinct()
                         .toList());
-    }
-
-    /** Reads each object of these runs once. Returns whether all are known to be intact. */
-    boolean verify(Collection<String> runs, Transfer transfer) throws IOException, InterruptedException {
-        SortedMap<String, String> damaged = new ConcurrentSkipListMap<>();
-        Set<String> read = new HashSet<>();
-        List<String> newer = new ArrayList<>();
-        List<String> affected = new ArrayList<>();
-        for (String run : runs) {
-            Collection<SavedTopic> topics = List.of();
-            try {
-                store.summary(run);
-                topics = store.topics(run).values();
-            } catch (UnusableException e) {
-                if (e.isNewer()) {
-                    newer.add(e.getMessage());
-                    continue;
-                }
-                damaged.put(run, e.getMessage());
-                affected.add(run + ": all topics");
-            }
-            List<Chunk> unread = topics.stream()
-                    .flatMap(Inspection::chunks)
-                    .filter(chunk -> read.add(chunk.key()))
-                    .toList();
-            transfer.forEach("objects of run " + run, unread, chunk -> {
-                try {
-                    transfer.count(chunk.bytes());
-                    store.read(List.of(chunk), RecordBatch::ensureValid);
-                } catch (UnusableException e) {
-                    damaged.put(chunk.key(), e.getMessage());
-                }
-            });
-            List<String> names = RestorePoint.names(
-                    List.copyOf(topics), topic -> chunks(topic).anyMatch(chunk -> damaged.containsKey(chunk.key())));
-            if (!names.isEmpty()) {
-                affected.add(run + ": " + String.join(", ", names));
-            }
-        }
-        out.println("Read " + Quantities.count(runs.size() - newer.size(), "run") + " with "
-                + Quantities.count(read.size(), "object") + " of records. "
-                + (damaged.isEmpty() ? "All are intact." : "THE BACKUP IS DAMAGED."));
-        sentences("Runs that were not verified", newer);
-        sentences("Damaged objects", List.copyOf(damaged.values()));
-        sentences(
-                "Topics that cannot be restored from these runs. --backup --full makes a new copy of what the cluster still has",
-                affected);
-        return damaged.isEmpty() && newer.isEmpty();
-    }
-
-    private static Stream<Chunk> chunks(SavedTopic topic) {
-        return topic.partitions().stream().flatMap(partition -> partition.chunks().stream());
     }
 }

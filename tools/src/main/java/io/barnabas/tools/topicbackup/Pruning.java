@@ -1,5 +1,7 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.common.Quantities;
 import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.tools.Report;
@@ -13,10 +15,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code --prune}: deletes old runs, and the objects that no kept or unfinished run needs. It can run beside backups. */
 final class Pruning extends Report {
@@ -25,8 +29,8 @@ final class Pruning extends Report {
 
     private final BackupStore store;
 
-    /** The reason why each old run is kept. */
-    private final Map<String, Set<String>> reasons = new TreeMap<>(Run.ORDER);
+    /** For each old run that is kept, the topics for which it is kept, each with the reason. */
+    private final Map<String, SortedMap<String, String>> reasons = new TreeMap<>(Run.ORDER);
 
     Pruning(BackupStore store, PrintStream out) {
         super(out);
@@ -41,52 +45,64 @@ final class Pruning extends Report {
      */
     void run(long keepMs, Predicate<String> givenUp, boolean execute, long nowMs, Transfer transfer)
             throws IOException, InterruptedException {
+        try {
+            prune(keepMs, givenUp, execute, nowMs, transfer);
+        } catch (UnusableException e) {
+            throw new TerseException(
+                    e.getMessage() + " So it is unknown which objects that run needs, and no records were deleted.",
+                    e.isNewer()
+                            ? "run --prune with that release."
+                            : "to give that run up, delete its files in runs/ and started/ yourself.");
+        }
+    }
+
+    private void prune(long keepMs, Predicate<String> givenUp, boolean execute, long nowMs, Transfer transfer)
+            throws IOException, InterruptedException {
         // A run writes its marker, its objects and its summary in this order. So each object that is listed here has
-        // its marker
-        // listed below, and an object that is written later is not deleted.
-        Map<String, Long> garbage = new HashMap<>();
-        Map<String, Long> lastWrittenMs = new HashMap<>();
-        store.listData((run, object) -> {
-            garbage.put(object.key(), object.sizeBytes());
-            lastWrittenMs.merge(run, object.modifiedMs(), Math::max);
-        });
+        // its marker listed below, and an object that is written later is not deleted.
+        Garbage garbage = new Garbage(store);
         Map<String, ObjectStore.Entry> started = store.started();
-        List<Run> runs = store.runs(damage -> {
-            throw unknownNeeds(damage);
+        List<Run> runs = store.runs(unusable -> {
+            throw unusable;
         });
         List<Run> old = chooseOld(runs, keepMs, givenUp, nowMs);
         Set<String> doomed = new TreeSet<>(Run.ORDER);
         started.forEach((id, marker) -> {
-            if (nowMs - Math.max(marker.modifiedMs(), lastWrittenMs.getOrDefault(id, 0L)) > ABANDONED_MS) {
+            if (nowMs - Math.max(marker.modifiedMs(), garbage.lastWrittenMs(id)) > ABANDONED_MS) {
                 doomed.add(id);
             }
         });
         runs.forEach(run -> doomed.remove(run.id()));
         List<String> abandoned = List.copyOf(doomed);
         old.forEach(run -> doomed.add(run.id()));
-        for (String id : doomed) {
-            throwIfNewer(id);
+        throwIfNewer(doomed);
+        Map<String, Set<String>> partial = new HashMap<>();
+        Map<String, Set<String>> freed = new HashMap<>();
+        for (Run run : runs) {
+            Set<String> kept = keptTopics(run, givenUp);
+            if (kept.size() < run.topics().size()) {
+                freed.put(run.id(), new HashSet<>(run.topics().keySet()));
+                freed.get(run.id()).removeAll(kept);
+            }
+            if (freed.containsKey(run.id()) || run.skipped().containsValue(Run.PRUNED)) {
+                partial.put(run.id(), kept);
+            }
         }
         // This also finds a damaged index before anything is deleted.
-        Map<String, Long> planned = new HashMap<>(garbage);
-        spareNeeded(planned, doomed);
+        garbage.spareNeeded(doomed, partial);
         print(runs, old, abandoned);
         if (!execute) {
-            out.println("Nothing was changed. --execute deletes " + describe(doomed, planned) + ".");
+            out.println("Nothing was changed. --execute deletes " + describe(doomed, garbage) + ".");
             return;
         }
-        for (String id : doomed) {
-            store.delete(BackupStore.markerKey(id));
-        }
-        for (Run run : old) {
-            store.delete(BackupStore.summaryKey(run.id()));
-        }
+        transfer.forEach("summaries", List.copyOf(freed.keySet()), id -> store.giveUp(id, freed.get(id)));
+        transfer.forEach("markers", List.copyOf(doomed), id -> store.delete(BackupStore.markerKey(id)));
+        transfer.forEach("runs", old, run -> store.delete(BackupStore.summaryKey(run.id())));
         // A backup that has just started may continue one of these runs. It checks its bases after it has written its
-        // marker, so
-        // either it stops, or its marker is found now.
-        spareNeeded(garbage, Set.of());
-        transfer.forEach("objects", List.copyOf(garbage.keySet()), store::delete);
-        out.println("Deleted " + describe(doomed, garbage) + ".");
+        // marker, so either it stops, or its marker is found now.
+        garbage.spareNeeded(Set.of(), partial);
+        transfer.forEach("objects", garbage.keys(), store::delete);
+        printResult(describe(doomed, garbage));
     }
 
     private List<Run> chooseOld(List<Run> runs, long keepMs, Predicate<String> givenUp, long nowMs) {
@@ -100,74 +116,57 @@ final class Pruning extends Report {
                 if (!givenUp.test(name)) {
                     lastCopies.put(name, run);
                     topic.accidents()
-                            .forEach(each -> keep(each.lastRunBefore(), name + " " + each.what() + " after it"));
+                            .forEach(each -> keep(each.lastRunBefore(), name, name + " " + each.what() + " after it"));
                 }
             });
         }
-        lastCopies.forEach((name, run) -> keep(run.id(), "it has the last copy of " + name));
+        lastCopies.forEach((name, run) -> keep(run.id(), name, "it has the last copy of " + name));
         // Counting from the newest run keeps the history if the backups have stopped, or if this machine's clock is
         // ahead.
         Run newest = runs.get(runs.size() - 1);
         long limitMs = Math.min(nowMs, newest.endedMs()) - keepMs;
         List<Run> old = new ArrayList<>(runs.subList(0, runs.size() - 1));
         old.removeIf(run -> run.endedMs() >= limitMs);
-        reasons.keySet().retainAll(old.stream().map(Run::id).collect(Collectors.toSet()));
+        Map<String, Run> oldById = old.stream().collect(Collectors.toMap(Run::id, run -> run));
+        reasons.keySet().retainAll(oldById.keySet());
+        // An earlier pruning may have given up the copy from before an accident.
+        reasons.forEach((id, topics) ->
+                topics.keySet().removeIf(name -> !oldById.get(id).has(name)));
+        reasons.values().removeIf(Map::isEmpty);
         old.removeIf(run -> reasons.containsKey(run.id()));
         return old;
     }
 
-    private void keep(String run, String reason) {
-        reasons.computeIfAbsent(run, first -> new TreeSet<>()).add(reason);
+    private void keep(String run, String topic, String reason) {
+        reasons.computeIfAbsent(run, first -> new TreeMap<>()).put(topic, reason);
     }
 
-    /** Removes the objects from the map that the store's runs need, apart from the doomed runs. */
-    private void spareNeeded(Map<String, Long> objects, Set<String> doomed) throws IOException {
-        // Markers come first, so that a run which finishes between the two listings is in both, and not in neither.
-        Set<String> unfinished = new HashSet<>(store.started().keySet());
-        Set<String> needed = new HashSet<>(store.finished());
-        unfinished.removeAll(needed);
-        unfinished.removeAll(doomed);
-        needed.removeAll(doomed);
-        try {
-            Set<String> bases = new HashSet<>();
-            for (String id : unfinished) {
-                objects.keySet().removeIf(key -> key.startsWith(BackupStore.DATA + id + "/"));
-                bases.addAll(store.marker(id).bases());
-            }
-            // A base whose index is gone was pruned before that run wrote its marker, so that run has stopped.
-            bases.stream()
-                    .filter(id -> objects.containsKey(BackupStore.indexKey(id)))
-                    .forEach(needed::add);
-            for (String id : needed) {
-                objects.remove(BackupStore.indexKey(id));
-                for (SavedTopic topic : store.topics(id).values()) {
-                    topic.partitions().forEach(each -> each.chunks().forEach(chunk -> objects.remove(chunk.key())));
-                }
-            }
-        } catch (UnusableException e) {
-            throw unknownNeeds(e);
+    /** Returns all topics of a run, unless it is kept only for some. Their records need the schemas of that run. */
+    private Set<String> keptTopics(Run run, Predicate<String> givenUp) {
+        if (!reasons.containsKey(run.id())) {
+            return run.topics().keySet();
         }
+        Set<String> kept = new HashSet<>(reasons.get(run.id()).keySet());
+        if (run.has(run.schemasTopic()) && !givenUp.test(run.schemasTopic())) {
+            kept.add(run.schemasTopic());
+        }
+        return kept;
     }
 
     /** Fails if a newer release has written a part of a run. That run may still be needed. */
-    private void throwIfNewer(String run) throws IOException {
-        store.check(List.of(BackupStore.markerKey(run), BackupStore.indexKey(run)), (key, content) -> {
+    private void throwIfNewer(Set<String> runs) throws IOException {
+        List<String> keys = runs.stream()
+                .flatMap(run -> Stream.of(BackupStore.markerKey(run), BackupStore.indexKey(run)))
+                .toList();
+        store.check(keys, (key, content) -> {
             try {
                 content.get();
             } catch (UnusableException e) {
                 if (e.isNewer()) {
-                    throw unknownNeeds(e);
+                    throw e;
                 }
             }
         });
-    }
-
-    private static TerseException unknownNeeds(UnusableException unusable) {
-        return new TerseException(
-                unusable.getMessage() + " So it is unknown which objects that run needs, and no records were deleted.",
-                unusable.isNewer()
-                        ? "run --prune with that release."
-                        : "to give that run up, delete its files in runs/ and started/ yourself.");
     }
 
     private void print(List<Run> runs, List<Run> old, List<String> abandoned) {
@@ -180,16 +179,34 @@ final class Pruning extends Report {
                         .toList());
         sentences("Runs that never finished, and have written nothing for a day", abandoned);
         sentences(
-                "Old runs that are kept, unless --topic or --include names the topics",
+                "Old runs that keep only these topics and the schemas, unless --topic or --include names the topics",
                 reasons.entrySet().stream()
-                        .map(each -> each.getKey() + ": " + some(List.copyOf(each.getValue())))
+                        .map(each -> each.getKey() + ": "
+                                + some(List.copyOf(each.getValue().values())))
                         .toList());
         out.println();
     }
 
-    private static String describe(Set<String> runs, Map<String, Long> objects) {
-        return Quantities.count(runs.size(), "run") + " and " + Quantities.count(objects.size(), "object") + " with "
-                + Quantities.bytes(
-                        objects.values().stream().mapToLong(Long::longValue).sum());
+    private void printResult(String deleted) {
+        if (!store.hasKeptVersions()) {
+            out.println("Deleted " + deleted + ".");
+            return;
+        }
+        ObjectNode rule = JsonNodeFactory.instance
+                .objectNode()
+                .put("ID", "pruned-backups")
+                .put("Status", "Enabled");
+        rule.putObject("Filter").put("Prefix", (store.url() + "/").replaceFirst("^s3://[^/]*/", ""));
+        rule.putObject("NoncurrentVersionExpiration").put("NoncurrentDays", 7);
+        rule.putObject("Expiration").put("ExpiredObjectDeleteMarker", true);
+        out.println("Marked " + deleted + " as deleted. THE BUCKET KEEPS THEIR VERSIONS, including erased records.");
+        out.println(
+                "Only a lifecycle rule frees that space. If the bucket has none, add this one, which waits 7 days:");
+        out.println("  " + rule);
+    }
+
+    private static String describe(Set<String> runs, Garbage garbage) {
+        return Quantities.count(runs.size(), "run") + " and "
+                + Quantities.count(garbage.keys().size(), "object") + " with " + Quantities.bytes(garbage.bytes());
     }
 }

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -30,6 +32,9 @@ final class RestorePoint {
     private final long untilMs;
     private final SortedMap<String, Growing> topics = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
+
+    /** The keys of the damaged objects that are left out. */
+    private final Set<String> lost = new HashSet<>();
 
     /** The run that decides which topics there are. */
     private final Run main;
@@ -155,7 +160,16 @@ final class RestorePoint {
     }
 
     List<SavedTopic> topics() {
-        return topics.values().stream().map(Growing::result).toList();
+        return topics.values().stream()
+                .map(topic ->
+                        topic.result().replacing(chunk -> lost.contains(chunk.key()) ? List.of() : List.of(chunk)))
+                .toList();
+    }
+
+    /** Does without the records of a damaged object. */
+    void leaveOut(Chunk chunk, String note) {
+        lost.add(chunk.key());
+        notes.add(note);
     }
 
     String clusterId() {
@@ -373,13 +387,18 @@ final class RestorePoint {
         long[] found = {-1};
         for (Chunk chunk : chunks) {
             if (chunk.maxTimestamp() > timeMs) {
-                store.read(List.of(chunk), batch -> {
-                    if (found[0] < 0 && batch.maxTimestamp() > timeMs) {
-                        for (Record record : batch) {
-                            found[0] = found[0] < 0 && record.timestamp() > timeMs ? record.offset() : found[0];
+                try {
+                    store.read(List.of(chunk), batch -> {
+                        if (found[0] < 0 && batch.maxTimestamp() > timeMs) {
+                            for (Record record : batch) {
+                                found[0] = found[0] < 0 && record.timestamp() > timeMs ? record.offset() : found[0];
+                            }
                         }
-                    }
-                });
+                    });
+                } catch (UnusableException e) {
+                    // The offset is in this object. Salvage then leaves all of it out, or refuses the restore.
+                    return OptionalLong.of(chunk.to());
+                }
             }
             if (found[0] >= 0) {
                 return OptionalLong.of(found[0]);

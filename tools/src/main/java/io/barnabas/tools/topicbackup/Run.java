@@ -33,6 +33,9 @@ record Run(
     /** The reason in {@link #skipped} for an encrypted topic. A restore looks for it, so it is a part of the format. */
     static final String ENCRYPTED = "It is encrypted, and a backup is not. --allow-unencrypted saves it anyway.";
 
+    /** The reason for a topic that pruning has taken out of a run which it keeps for other topics. */
+    static final String PRUNED = "--prune has deleted that copy.";
+
     static final String ID = "\\d{1,18}-[0-9a-f]{8}";
     static final Comparator<String> ORDER =
             Comparator.comparingLong(Run::sequence).thenComparing(Comparator.naturalOrder());

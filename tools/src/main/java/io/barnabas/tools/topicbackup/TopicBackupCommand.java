@@ -71,7 +71,7 @@ public final class TopicBackupCommand extends AdminTool {
                 }
             } else if (options.verify) {
                 Collection<String> runs = options.run == null ? runIds(store) : List.of(chosenRun(store));
-                return new Inspection(store, out).verify(runs, transfer) ? SUCCESS : FAILURE;
+                return new Verification(store, transfer, out).run(runs) ? SUCCESS : FAILURE;
             } else if (options.list) {
                 list(store);
             } else if (options.prune) {
@@ -86,7 +86,7 @@ public final class TopicBackupCommand extends AdminTool {
             } else if (options.restore) {
                 restore(store, transfer);
             } else if (options.planCluster) {
-                new ClusterRestore(options, out).plan(store, restorePoint(store));
+                new ClusterRestore(options, out).plan(store, restorePoint(store, transfer));
             } else {
                 new ClusterRestore(options, out).broker(store, transfer);
             }
@@ -143,7 +143,7 @@ public final class TopicBackupCommand extends AdminTool {
         new Inspection(store, out).list(runs, shown, options.selection());
     }
 
-    private RestorePoint restorePoint(BackupStore store) throws IOException, InterruptedException {
+    private RestorePoint restorePoint(BackupStore store, Transfer transfer) throws IOException, InterruptedException {
         long untilMs = options.untilMs();
         runIds(store);
         Run chosen = options.run == null ? null : store.summary(chosenRun(store));
@@ -154,12 +154,14 @@ public final class TopicBackupCommand extends AdminTool {
             }
             err.println(damage.getMessage());
         });
-        return new RestorePoint(store, runs, options.selection(), chosen, untilMs);
+        RestorePoint point = new RestorePoint(store, runs, options.selection(), chosen, untilMs);
+        Salvage.apply(options, store, runs, point, transfer);
+        return point;
     }
 
     private void restore(BackupStore store, Transfer transfer)
             throws IOException, ExecutionException, InterruptedException {
-        RestorePoint point = restorePoint(store);
+        RestorePoint point = restorePoint(store, transfer);
         Map<String, String> settings = clientSettings();
         try (Admin admin = Admin.create(settings)) {
             TopicRestore restore = new TopicRestore(options, store, point, admin, out);

@@ -35,9 +35,11 @@ final class TopicBackupOptions {
             "prune", "from keep | topic include execute",
             "restore",
                     "bootstrap-server from | command-config topic include exclude run until as group all-groups"
-                            + " replication-factor allow-unencrypted allow-erased rate-limit execute",
+                            + " replication-factor allow-unencrypted allow-erased rate-limit execute"
+                            + " skip-damaged skip-damaged-in",
             "plan-cluster",
-                    "from plan brokers | topic include exclude run until replication-factor allow-unencrypted allow-erased execute",
+                    "from plan brokers | topic include exclude run until replication-factor allow-unencrypted allow-erased execute"
+                            + " skip-damaged skip-damaged-in",
             "restore-broker", "from plan | override rate-limit execute",
             "restore-zookeeper", "plan inventories | zk-tls-config-file execute");
 
@@ -50,12 +52,15 @@ final class TopicBackupOptions {
     @Option(names = "--list", description = "Show the runs and their topics.")
     boolean list;
 
-    @Option(names = "--verify", description = "Read all objects, and check their checksums.")
+    @Option(
+            names = "--verify",
+            description = "Read all objects, check their checksums, and note damage for the next --backup.")
     boolean verify;
 
     @Option(
             names = "--prune",
-            description = "Delete the runs that are older than --keep. It keeps the last run before an accident.")
+            description =
+                    "Delete the runs that are older than --keep. It keeps the last copy of each topic, and its copy from before an accident.")
     boolean prune;
 
     @Option(
@@ -198,6 +203,19 @@ final class TopicBackupOptions {
             names = "--allow-erased",
             description = "Restore a run from before an erasure, which brings the erased records back.")
     boolean allowErased;
+
+    @Option(
+            names = "--skip-damaged",
+            description = "Check all objects first, leave out the records of damaged ones, and name their offsets.")
+    boolean skipDamaged;
+
+    @Option(
+            names = "--skip-damaged-in",
+            paramLabel = "TOPIC",
+            description =
+                    "The same for one topic, even if it is compacted or has the schemas. Deleted keys can return, and schema"
+                            + " ids can be used twice. Repeatable.")
+    Set<String> skipDamagedIn = new TreeSet<>();
 
     @Heading("Restore as a new cluster")
     @Option(

@@ -113,8 +113,18 @@ final class TopicCopies {
         return saved;
     }
 
+    /** Also reports the damage that this run has come across in the objects that it builds on. */
     List<SavedTopic> mergeSmallObjects(List<SavedTopic> topics) throws IOException, InterruptedException {
-        return new ChunkMerge(store, () -> new ChunkWriter(store, start.id(), objects), transfer).apply(topics);
+        List<SavedTopic> merged =
+                new ChunkMerge(store, () -> new ChunkWriter(store, start.id(), objects), transfer).apply(topics);
+        for (SavedTopic topic : merged) {
+            Map<Chunk, String> damaged = Damage.in(store, topic);
+            Damage.note(store, damaged.keySet());
+            damaged.values()
+                    .forEach(offsets -> report.warnings.add("The object with " + offsets
+                            + " is damaged. The next run saves again what the cluster still has."));
+        }
+        return merged;
     }
 
     private List<PartitionCopy.Job> jobsOf(

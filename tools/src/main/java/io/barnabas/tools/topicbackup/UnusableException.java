@@ -8,7 +8,11 @@ final class UnusableException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 
     UnusableException(String name, String reason) {
-        super(name + " cannot be used: " + reason + ".");
+        this(name, reason, null);
+    }
+
+    UnusableException(String name, String reason, String hint) {
+        super(name + " cannot be used: " + reason + ".", hint, null);
     }
 
     UnusableException(NewerFormatException cause) {

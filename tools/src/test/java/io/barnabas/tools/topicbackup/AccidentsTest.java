@@ -31,7 +31,8 @@ class AccidentsTest {
         "retention.ms, 1000, 2, 0, false",
         "retention.ms, 50, 4, 0, false",
         "retention.bytes, 1000, 4, 4, false",
-        "retention.bytes, 1000, 4, 1, true"
+        "retention.bytes, 1000, 4, 1, true",
+        "retention.bytes, 70, 4, 1, false"
     })
     void shouldTellASuddenEmptyingFromRetention(
             String setting, String limit, long start, int newRecords, boolean isAccident) throws Exception {
@@ -42,7 +43,8 @@ class AccidentsTest {
         SavedTopic after = Backups.topic("orders", Map.of(setting, "1"), List.of(backups.copy(log, first)));
 
         assertEquals(
-                isAccident, Accidents.between(before, after, 100).orElse("").contains("suddenly lost"));
+                isAccident,
+                Accidents.between(before, after, 100, backups.store).orElse("").contains("suddenly lost"));
     }
 
     @ParameterizedTest
@@ -60,6 +62,26 @@ class AccidentsTest {
         SavedTopic before = Backups.topic("orders", Map.of(setting, old), partitions);
         SavedTopic after = Backups.topic("orders", Map.of(setting, now), partitions);
 
-        assertEquals(isAccident, Accidents.between(before, after, 100).isPresent());
+        assertEquals(
+                isAccident, Accidents.between(before, after, 100, backups.store).isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // Retention has deleted only the expired records of the object, or somebody has deleted the others too.
+        "50, 50, 8, false",
+        "50, 50, 10, true",
+        // A lower retention is about to delete most records of an object whose last records are new.
+        "1000, 50, 0, true"
+    })
+    void shouldJudgeAnObjectWithOldAndNewRecordsByTheirOwnTimes(String old, String now, long start, boolean isAccident)
+            throws Exception {
+        SavedPartition first = backups.copy(log.write(new long[8]).write(90, 90), null);
+        log.start = start;
+        SavedTopic before = Backups.topic("orders", Map.of("retention.ms", old), List.of(first));
+        SavedTopic after = Backups.topic("orders", Map.of("retention.ms", now), List.of(backups.copy(log, first)));
+
+        assertEquals(
+                isAccident, Accidents.between(before, after, 100, backups.store).isPresent());
     }
 }

@@ -94,7 +94,7 @@ final class Backups {
             }
             SavedTopic topic = topic(name, Map.of(), partitions);
             List<Run.Accident> accidents = Optional.ofNullable(before)
-                    .flatMap(each -> Accidents.between(each, topic, endedMs))
+                    .flatMap(each -> Accidents.between(each, topic, endedMs, store))
                     .map(what -> new Run.Accident(
                             Run.lastWith(name, runs).orElseThrow().id(), what))
                     .stream()

@@ -56,8 +56,8 @@ class PruningTest {
     }
 
     private boolean verify() throws Exception {
-        return new Inspection(backups.store, new PrintStream(printed, true, UTF_8))
-                .verify(backups.store.finished(), Backups.TRANSFER);
+        return new Verification(backups.store, Backups.TRANSFER, new PrintStream(printed, true, UTF_8))
+                .run(backups.store.finished());
     }
 
     @Test
@@ -88,6 +88,48 @@ class PruningTest {
         assertEquals(List.of(1L, 4L), prune("orders"));
         assertEquals(List.of(4L), prune("deleted"));
         assertTrue(verify());
+    }
+
+    /** Makes a run of orders, schemas and a scratch topic, and a second run with new objects, and without that topic. */
+    private Run deleteScratchTopic() throws Exception {
+        backups.groups = Map.of("billing", new SavedPartition.Commit(1, ""));
+        Run first = backups.run(
+                100, Map.of("orders", List.of(log.write(1)), "scratch", List.of(log), "_schemas", List.of(log)));
+        backups.last.clear();
+        backups.run(200, Map.of("orders", List.of(log), "_schemas", List.of(log)));
+        return first;
+    }
+
+    @Test
+    void shouldFreeTheOtherTopicsOfARunThatIsKeptForOne() throws Exception {
+        String first = deleteScratchTopic().id();
+
+        assertEquals(List.of(1L, 2L), prune());
+
+        assertEquals(4, objects());
+        assertEquals(
+                Set.of("scratch", "_schemas"),
+                backups.store.summary(first).topics().keySet());
+        SavedPartition scratch =
+                backups.store.topics(first).get("scratch").partitions().get(0);
+        assertEquals(List.of("0@0"), backups.values(scratch));
+        assertEquals(backups.groups, scratch.groups());
+        assertTrue(verify());
+        assertEquals(List.of(2L), prune("scratch"));
+        assertEquals(2, objects());
+    }
+
+    @Test
+    void shouldFreeATopicOnlyWhenNoUnfinishedRunContinuesIt() throws Exception {
+        String first = deleteScratchTopic().id();
+        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(first), null));
+
+        prune();
+        assertEquals(5, objects());
+        backups.store.delete(BackupStore.markerKey(backups.nextId()));
+        prune();
+
+        assertEquals(4, objects());
     }
 
     @Test

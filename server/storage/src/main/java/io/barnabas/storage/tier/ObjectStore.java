@@ -43,6 +43,11 @@ public interface ObjectStore extends Closeable {
      */
     void list(String folder, Consumer<Entry> consumer) throws IOException;
 
+    /** Whether a call of {@link #delete} has only hidden its object, as in a bucket with versioning. */
+    default boolean hasKeptVersions() {
+        return false;
+    }
+
     /** Whether another place can appear under the same URL at any time, as when a mount goes missing. */
     default boolean isMounted() {
         return false;
