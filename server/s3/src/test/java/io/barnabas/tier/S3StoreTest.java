@@ -123,6 +123,22 @@ class S3StoreTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void shouldNoticeADeletionThatOnlyHidesAVersion(boolean isVersioned) throws IOException {
+        try (ObjectStore store = serve(LONG_TIMEOUT, request -> {
+            if (isVersioned) {
+                request.getResponseHeaders().set("x-amz-delete-marker", "true");
+            }
+            request.sendResponseHeaders(204, -1);
+        })) {
+            store.delete("key");
+
+            assertEquals(isVersioned, store.hasKeptVersions());
+            assertNull(requests.get(0).getRequestURI().getQuery());
+        }
+    }
+
     @Test
     void shouldKeepTheConnectionAfterAWholeRange() throws IOException {
         try (ObjectStore store = serve(LONG_TIMEOUT, request -> respond(request, 206, "abc"))) {

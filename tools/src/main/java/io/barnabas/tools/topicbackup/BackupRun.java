@@ -126,11 +126,13 @@ final class BackupRun {
             accidents.removeIf(old -> !bases.isFinished(old.lastRunBefore()));
         }
         if (bases.previous(name) != null) {
-            Accidents.between(bases.previous(name), topic, startedMs, store).ifPresent(what -> {
-                accidents.add(new Run.Accident(base.id(), what));
-                report.warnings.add("The topic " + name + " " + what + ". Run " + base.id()
-                        + " has its records from before, and --prune keeps that run.");
-            });
+            // Retention has gone on during the run, which can take hours.
+            Accidents.between(bases.previous(name), topic, System.currentTimeMillis(), store)
+                    .ifPresent(what -> {
+                        accidents.add(new Run.Accident(base.id(), what));
+                        report.warnings.add("The topic " + name + " " + what + ". Run " + base.id()
+                                + " has its records from before, and --prune keeps that run.");
+                    });
         }
         return new Run.Topic(topic.partitions().size(), topic.records(), topic.bytes(), erasedMs, accidents);
     }

@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -36,6 +37,7 @@ import java.util.zip.CRC32C;
  * data/RUN/N.log.zst       the records of one {@link Chunk}
  * data/RUN/N.damaged       an empty note that this object was found damaged
  * data/RUN/index.json.gz   all {@link SavedTopic}s of the run
+ * data/RUN/spare-*.json.gz copies of the index and the summary, without which all records of the run would be lost
  * runs/RUN.json.gz         the {@link Run}, written last
  * </pre>
  */
@@ -45,8 +47,8 @@ final class BackupStore implements Closeable {
     private static final String RUNS = "runs/";
     private static final String JSON = ".json.gz";
     private static final Pattern RUN_KEY = Pattern.compile("\\w+/(" + Run.ID + ")\\.json\\.gz");
-    private static final Pattern DATA_KEY =
-            Pattern.compile(DATA + "(" + Run.ID + ")/(\\d+\\.(log\\.zst|damaged)|index\\.json\\.gz)(\\.tmp)?");
+    private static final Pattern DATA_KEY = Pattern.compile(DATA + "(" + Run.ID
+            + ")/(\\d+\\.(log\\.zst|damaged)|(index|spare-index|spare-summary)\\.json\\.gz)(\\.tmp)?");
 
     /** For more runs than these, one listing of all objects needs fewer requests than a listing of each run. */
     private static final int MAX_RUNS_LISTED_ALONE = 500;
@@ -94,6 +96,13 @@ final class BackupStore implements Closeable {
 
     static String indexKey(String run) {
         return DATA + run + "/index" + JSON;
+    }
+
+    /** Returns the key of the copy of a summary or an index. Version 1 has no copies. */
+    static String spareKey(String key) {
+        return key.startsWith(RUNS)
+                ? DATA + key.substring(RUNS.length()).replace(JSON, "/spare-summary" + JSON)
+                : key.replace("/index", "/spare-index");
     }
 
     /** Lists the runs that have started, finished or not, in their order. */
@@ -175,9 +184,17 @@ final class BackupStore implements Closeable {
         return read(markerKey(run), Marker.class);
     }
 
-    /** Reads markers or indexes, only to find out whether they are missing, damaged or of a newer release. */
-    void check(Collection<String> keys, Downloads.Receiver<String, Void> receiver) throws IOException {
-        readAll(keys, key -> key, Void.class, receiver);
+    /** Returns those of the markers, summaries, indexes or spare copies that cannot be used, by key. */
+    Map<String, UnusableException> check(Collection<String> keys) throws IOException {
+        Map<String, UnusableException> unusable = new LinkedHashMap<>();
+        downloads.inOrder(keys, key -> 0, this::load, (key, bytes) -> {
+            try {
+                GzipJson.decode(nameOf(key), bytes.get(), Void.class);
+            } catch (UnusableException e) {
+                unusable.put(key, e);
+            }
+        });
+        return unusable;
     }
 
     /** Reads the topics of a run, by name. */
@@ -205,7 +222,7 @@ final class BackupStore implements Closeable {
      * @throws TerseException if pruning has given the run up, and so may have deleted its objects
      */
     void finish(Run run, List<SavedTopic> topics) throws IOException {
-        put(indexKey(run.id()), GzipJson.encode(new Index(topics)));
+        putTwice(indexKey(run.id()), new Index(topics));
         try {
             marker(run.id());
         } catch (UnusableException e) {
@@ -213,7 +230,7 @@ final class BackupStore implements Closeable {
                     "The marker of run " + run.id() + " is gone from " + url + ", so the run was not saved.",
                     "--prune removes a run that has written nothing for a day. Or the folder's volume was unmounted.");
         }
-        put(summaryKey(run.id()), GzipJson.encode(run));
+        putTwice(summaryKey(run.id()), run);
     }
 
     /**
@@ -224,7 +241,13 @@ final class BackupStore implements Closeable {
         ObjectNode summary = read(summaryKey(run), ObjectNode.class);
         summary.withObjectProperty("topics").remove(topics);
         topics.forEach(topic -> summary.withObjectProperty("skipped").put(topic, Run.PRUNED));
-        put(summaryKey(run), GzipJson.encode(summary));
+        putTwice(summaryKey(run), summary);
+    }
+
+    private void putTwice(String key, Object value) throws IOException {
+        byte[] bytes = GzipJson.encode(value);
+        put(spareKey(key), bytes);
+        put(key, bytes);
     }
 
     /** Whether the store has kept an earlier version of an object that this command has deleted. */
@@ -241,7 +264,23 @@ final class BackupStore implements Closeable {
     }
 
     private <T> T read(String key, Class<T> type) throws IOException {
-        return GzipJson.decode(nameOf(key), load(key), type);
+        return decode(key, () -> load(key), type);
+    }
+
+    private <T> T decode(String key, Downloads.Response<byte[]> bytes, Class<T> type) throws IOException {
+        try {
+            return GzipJson.decode(nameOf(key), bytes.get(), type);
+        } catch (UnusableException e) {
+            // A run without a summary is unfinished or pruned, so its spare copy must not bring it back.
+            if (e.isNewer() || key.startsWith(STARTED) || (key.startsWith(RUNS) && e.isMissing())) {
+                throw e;
+            }
+            try {
+                return GzipJson.decode(nameOf(key), load(spareKey(key)), type);
+            } catch (UnusableException alsoUnusable) {
+                throw e;
+            }
+        }
     }
 
     /** Only the receiver's thread decodes, because a decoded index takes many times the memory of its object. */
@@ -252,14 +291,14 @@ final class BackupStore implements Closeable {
                 ids,
                 id -> 0,
                 id -> load(keys.apply(id)),
-                (id, bytes) -> receiver.accept(id, () -> GzipJson.decode(nameOf(keys.apply(id)), bytes.get(), type)));
+                (id, bytes) -> receiver.accept(id, () -> decode(keys.apply(id), bytes, type)));
     }
 
     private byte[] load(String key) throws IOException {
         try (InputStream in = objects.get(key, 0, Integer.MAX_VALUE)) {
             return in.readAllBytes();
         } catch (NoSuchFileException e) {
-            throw new UnusableException(nameOf(key), "it is missing");
+            throw new UnusableException(nameOf(key), e);
         }
     }
 

@@ -27,7 +27,8 @@ final class Garbage {
         store.listData((run, object) -> {
             objects.put(object.key(), object.sizeBytes());
             lastWrittenMs.merge(run, object.modifiedMs(), Math::max);
-            if (object.key().equals(BackupStore.indexKey(run))) {
+            String index = BackupStore.indexKey(run);
+            if (object.key().equals(index) || object.key().equals(BackupStore.spareKey(index))) {
                 indexed.add(run);
             }
         });
@@ -77,6 +78,8 @@ final class Garbage {
                 spared.add(id);
             }
             objects.remove(BackupStore.indexKey(id));
+            objects.remove(BackupStore.spareKey(BackupStore.indexKey(id)));
+            objects.remove(BackupStore.spareKey(BackupStore.summaryKey(id)));
             topics.values().forEach(topic -> topic.chunks().forEach(chunk -> {
                 objects.remove(chunk.key());
                 objects.remove(chunk.noteKey());

@@ -45,7 +45,11 @@ final class GzipJson {
         return bytes.toByteArray();
     }
 
-    /** @throws UnusableException if the bytes are not those of {@link #encode} for this type */
+    /**
+     * Decodes a value. With the type {@link Void}, it only checks the version and the checksum.
+     *
+     * @throws UnusableException if the bytes are not those of {@link #encode} for this type
+     */
     static <T> T decode(String name, byte[] bytes, Class<T> type) {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes));
                 JsonParser parser = JSON.createParser(in)) {
@@ -59,7 +63,7 @@ final class GzipJson {
                 throw new UnusableException(name, "it does not begin with the version of its format");
             }
             parser.nextToken();
-            T value = JSON.readValue(parser, type);
+            T value = type == Void.class ? null : JSON.readValue(parser, type);
             // The checksum is verified only at the end of the stream.
             in.transferTo(OutputStream.nullOutputStream());
             return value;

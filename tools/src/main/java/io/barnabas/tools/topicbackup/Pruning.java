@@ -158,15 +158,11 @@ final class Pruning extends Report {
         List<String> keys = runs.stream()
                 .flatMap(run -> Stream.of(BackupStore.markerKey(run), BackupStore.indexKey(run)))
                 .toList();
-        store.check(keys, (key, content) -> {
-            try {
-                content.get();
-            } catch (UnusableException e) {
-                if (e.isNewer()) {
-                    throw e;
-                }
+        for (UnusableException unusable : store.check(keys).values()) {
+            if (unusable.isNewer()) {
+                throw unusable;
             }
-        });
+        }
     }
 
     private void print(List<Run> runs, List<Run> old, List<String> abandoned) {

@@ -8,8 +8,10 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,13 +25,19 @@ final class Verification extends Report {
     private final BackupStore store;
     private final Transfer transfer;
 
+    /** The newest of the verified runs that has each topic. */
+    private final Map<String, String> lastCopies = new HashMap<>();
+
+    /** The runs whose summary and index could be read. */
+    private final Set<String> readable = new LinkedHashSet<>();
+
     @FunctionalInterface
     private interface TopicConsumer {
         void accept(String run, SavedTopic topic) throws IOException, InterruptedException;
     }
 
     /** A damaged object, its offsets in the oldest run that needs it, and all runs that need it. */
-    private record Loss(Chunk chunk, String offsets, List<String> runs) {}
+    private record Loss(Chunk chunk, String topic, String offsets, List<String> runs) {}
 
     Verification(BackupStore store, Transfer transfer, PrintStream out) {
         super(out);
@@ -54,10 +62,11 @@ final class Verification extends Report {
             // Reading the runs again also leaves out the objects that a pruning has deleted meanwhile.
             unusable = forEachTopic(
                     ids, (run, topic) -> Damage.in(store, topic).forEach((chunk, offsets) -> losses.computeIfAbsent(
-                                    chunk.key(), key -> new Loss(chunk, offsets, new ArrayList<>()))
+                                    chunk.key(), key -> new Loss(chunk, topic.name(), offsets, new ArrayList<>()))
                             .runs()
                             .add(run)));
         }
+        List<String> replaceable = replaceable();
         if (Collections.disjoint(store.finished(), ids)) {
             throw new TerseException(
                     "The runs are gone from " + store.url() + ". They were pruned, or the volume was unmounted.");
@@ -65,15 +74,37 @@ final class Verification extends Report {
         Map<Boolean, List<String>> byIsNewer = unusable.stream()
                 .collect(Collectors.partitioningBy(
                         UnusableException::isNewer, Collectors.mapping(Throwable::getMessage, Collectors.toList())));
+        boolean isIntact = losses.isEmpty()
+                && replaceable.isEmpty()
+                && byIsNewer.get(false).isEmpty();
         out.println("Read " + Quantities.count(ids.size() - byIsNewer.get(true).size(), "run") + " with "
                 + Quantities.count(seen.size(), "object") + " of records. "
-                + (losses.isEmpty() && byIsNewer.get(false).isEmpty() ? "All are intact." : "THE BACKUP IS DAMAGED."));
+                + (isIntact ? "All are intact." : "THE BACKUP IS DAMAGED."));
         sentences("Runs that were not verified", byIsNewer.get(true));
         sentences("Runs that cannot be restored", byIsNewer.get(false));
+        sentences("Damaged objects that cost no records, because each has a second copy", replaceable);
         if (!losses.isEmpty()) {
             report(losses.values());
         }
-        return losses.isEmpty() && unusable.isEmpty();
+        return isIntact && unusable.isEmpty();
+    }
+
+    /** Checks both copies of the summaries and indexes, and describes the damage that still lets its run be restored. */
+    private List<String> replaceable() throws IOException {
+        Map<String, String> runs = new LinkedHashMap<>();
+        for (String id : readable) {
+            for (String key : List.of(BackupStore.summaryKey(id), BackupStore.indexKey(id))) {
+                runs.put(key, id);
+                runs.put(BackupStore.spareKey(key), id);
+            }
+        }
+        Map<String, UnusableException> damaged = store.check(runs.keySet());
+        Set<String> unpruned = store.finished();
+        // The runs of version 1 have no spare copies.
+        damaged.entrySet()
+                .removeIf(each -> !unpruned.contains(runs.get(each.getKey()))
+                        || (each.getValue().isMissing() && each.getKey().contains("/spare-")));
+        return damaged.values().stream().map(Throwable::getMessage).toList();
     }
 
     /** Returns the summaries and indexes that cannot be used. */
@@ -85,9 +116,11 @@ final class Verification extends Report {
             try {
                 for (SavedTopic topic : index.get().values()) {
                     if (runs.get(id).has(topic.name())) {
+                        lastCopies.put(topic.name(), id);
                         consumer.accept(id, topic);
                     }
                 }
+                readable.add(id);
             } catch (UnusableException e) {
                 unusable.add(e);
             }
@@ -102,12 +135,16 @@ final class Verification extends Report {
                         .map(loss -> loss.offsets + ", in " + (loss.runs.size() == 1 ? "run " : "the runs ")
                                 + some(loss.runs) + ": " + store.damage().get(loss.chunk.key()))
                         .toList());
-        out.println();
+        String advice = "The next --backup saves these records again, if the cluster still has them.";
         try {
             Damage.note(store, losses.stream().map(Loss::chunk).toList());
-            out.println("The next --backup saves these records again, if the cluster still has them.");
         } catch (IOException e) {
-            out.println("Could not note this for the next --backup, so run that with --full. " + e.getMessage());
+            advice = "Could not note this for the next --backup, so run that with --full. " + e.getMessage();
         }
+        out.println();
+        out.println(
+                losses.stream().anyMatch(loss -> loss.runs.contains(lastCopies.get(loss.topic)))
+                        ? advice
+                        : "The newest copy of each topic is intact. The older runs stay damaged until they are pruned.");
     }
 }

@@ -41,6 +41,7 @@ class BackupStoreTest {
         Run run = backups.run(100, log.write(1, 2, 3));
         SavedTopic topic = backups.last.get("orders");
         Path records = folder.resolve(topic.partitions().get(0).chunks().get(0).key());
+        Files.delete(folder.resolve(BackupStore.spareKey(BackupStore.indexKey(run.id()))));
         // The first ten bytes of gzip are a header whose time and flags no checksum covers.
         for (var file : Map.of(records, 0, folder.resolve(BackupStore.indexKey(run.id())), 10)
                 .entrySet()) {

@@ -45,6 +45,12 @@ final class Backups {
                 name, new Uuid(1, name.hashCode()).toString(), 3, settings, settings.keySet(), partitions);
     }
 
+    /** Overwrites both copies of a summary or an index. */
+    void destroy(String key) throws IOException {
+        store.put(key, new byte[1]);
+        store.put(BackupStore.spareKey(key), new byte[1]);
+    }
+
     String nextId() {
         return runs.size() + 1 + "-0000abcd";
     }

@@ -108,6 +108,39 @@ class DamageTest {
         assertEquals(4, planned().size());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "runs/3-0000abcd, false",
+        "data/3-0000abcd/index, false",
+        "data/3-0000abcd/index, true",
+        "data/3-0000abcd/spare-index, false"
+    })
+    void shouldLoseNoRecordWithOneCopyOfASummaryOrAnIndex(String name, boolean isMissing) throws Exception {
+        save("orders");
+        expect(0, "--prune --keep 0s --execute");
+        Path object = Files.writeString(folder.resolve(name + ".json.gz"), "garbage");
+        if (isMissing) {
+            Files.delete(object);
+        }
+
+        expect(1, "--verify", "cost no records", name);
+        expect(0, "--prune --keep 0s --execute", "and 0 objects");
+        expect(0, plan("--topic orders"));
+
+        assertEquals(6, planned().size());
+        assertEquals(Set.of(), copiedAgain());
+    }
+
+    @Test
+    void shouldSayThatOnlyOlderRunsAreDamaged() throws Exception {
+        flipBit(save("orders"));
+        expect(1, "--verify", "The next --backup saves these records again");
+        backups.last.clear();
+        backups.run(100, log);
+
+        expect(1, "--verify", "The newest copy of each topic is intact.");
+    }
+
     @Test
     void shouldNotTakeAnObjectThatCannotBeReadNowForDamaged() throws Exception {
         Path object = folder.resolve(save("orders").key());

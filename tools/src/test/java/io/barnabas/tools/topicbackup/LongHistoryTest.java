@@ -72,11 +72,11 @@ class LongHistoryTest {
         Run newest = backups.run(400, log);
         List<UnusableException> unusable = new ArrayList<>();
 
-        Files.writeString(folder.resolve(BackupStore.summaryKey(superseded.id())), "garbage");
+        backups.destroy(BackupStore.summaryKey(superseded.id()));
         assertEquals(List.of(1L, 4L), current(unusable));
         assertEquals(List.of(), unusable);
 
-        Files.writeString(folder.resolve(BackupStore.summaryKey(newest.id())), "garbage");
+        backups.destroy(BackupStore.summaryKey(newest.id()));
         assertEquals(List.of(1L, 3L), current(unusable));
         assertEquals(2, unusable.size());
     }

@@ -154,8 +154,7 @@ class PruningTest {
     @Test
     void shouldDeleteNothingIfTheIndexOfAKeptRunIsDamaged() throws Exception {
         backups.run(100, log.write(1));
-        Files.writeString(
-                folder.resolve(BackupStore.indexKey(backups.run(200, log).id())), "garbage");
+        backups.destroy(BackupStore.indexKey(backups.run(200, log).id()));
 
         assertThrows(TerseException.class, this::prune);
 

@@ -14,11 +14,14 @@ import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.ExampleShell;
 import io.barnabas.tests.integration.KeyedCluster;
 import io.barnabas.tests.integration.RunningProcess;
+import io.barnabas.tests.integration.backup.Log.Entry;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -196,6 +199,45 @@ class RestoreIT {
         backup.assertRestores(after, clients, "people", "");
         expect(1, backup.from("--plan-cluster --plan plan --brokers 1 --run 1"), "--allow-erased");
         backup.assertRestores(before, clients, "people", "--run 1 --allow-erased");
+    }
+
+    @Test
+    void shouldRestoreAroundADamagedObjectAndSaveItsRecordsAgain() throws IOException {
+        // Given
+        clients.create("rotten", 1, 2, Map.of());
+        for (int run = 0; run < 3; run++) {
+            clients.write(PLAIN, "rotten", 10, 0);
+            expect(0, save("--topic rotten"));
+        }
+        List<Log> all = clients.read("rotten");
+        try (var files = Files.find(
+                work,
+                4,
+                (file, any) -> file.getParent().getFileName().toString().startsWith("2-"))) {
+            Path object = files.filter(file -> file.toString().endsWith(".zst"))
+                    .findFirst()
+                    .orElseThrow();
+            byte[] bytes = Files.readAllBytes(object);
+            bytes[bytes.length / 2] ^= 1;
+            Files.write(object, bytes);
+        }
+
+        // When a restore stops at the object, then the option continues it
+        expect(1, backup.restore(clients.bootstrap, "--topic rotten --as rest"), "--skip-damaged");
+        expect(
+                0,
+                backup.restore(clients.bootstrap, "--topic rotten --as rest --skip-damaged"),
+                "LOST: rotten-0, offsets 10 to 19");
+        List<Entry> rest = new ArrayList<>(all.get(0).records());
+        rest.subList(10, 20).clear();
+        assertEquals(Log.renumbered(List.of(new Log(0, 30, rest, Map.of()))), clients.read("rest"));
+
+        // When the damage is verified, then the next run repairs it
+        expect(1, backup.from("--verify"), "rotten-0, offsets 10 to 19");
+        expect(3, save("--topic rotten"), "rotten: objects are missing or damaged");
+        backup.assertRestores(all, clients, "rotten", "");
+        expect(0, backup.from("--prune --keep 0s --execute"));
+        expect(0, backup.from("--verify"));
     }
 
     @Test
