@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -50,15 +51,9 @@ final class BackupRun {
         names.addAll(existing);
         names.removeIf(name -> !isSelected(name));
         String id = bases.begin(clusterId, names);
-        List<Run> runs = bases.runs();
-        if (!runs.isEmpty()) {
-            Run last = runs.get(runs.size() - 1);
-            last.topics().keySet().stream()
-                    .filter(name -> isSelected(name) && !existing.contains(name))
-                    .forEach(name -> report.warnings.add(
-                            "The topic " + name + " was deleted, or this user may no longer see it. Run " + last.id()
-                                    + " has its last copy."));
-        }
+        KnownTopics known = new KnownTopics(bases.runs());
+        report.warnings.addAll(known.deleted(this::isSelected, existing));
+        Set<String> unselected = known.unselected(this::isSelected);
         // Only a copy that begins after the end of an erasure is free of its records.
         Source.Erasures erasures = Source.erasures(admin);
         SortedMap<String, TopicDescription> topics = source.describe(names);
@@ -99,7 +94,9 @@ final class BackupRun {
                 report.skipped,
                 erasures.requiredMs(),
                 report.groupFailures.isEmpty(),
-                added.stream().mapToLong(Chunk::storedBytes).sum());
+                added.stream().mapToLong(Chunk::storedBytes).sum(),
+                known.withEncryption(unselected, Source.encrypted(admin, unselected)),
+                null);
         store.finish(run, merged);
         report.print(
                 run,

@@ -65,6 +65,11 @@ final class RestorePoint {
         SortedSet<String> names = new TreeSet<>(selection.named());
         names.addAll(main.topics().keySet());
         names.addAll(main.skipped().keySet());
+        if (chosen == null) {
+            main.unselected().keySet().stream()
+                    .filter(name -> Run.lastWith(name, ended).isPresent())
+                    .forEach(names::add);
+        }
         next.ifPresent(run -> names.addAll(run.topics().keySet()));
         names.removeIf(name -> !selection.matches(name));
         for (String name : names) {
@@ -208,6 +213,12 @@ final class RestorePoint {
                         + reason);
             }
         });
+        List<String> unselected =
+                main.unselected().keySet().stream().filter(topics::containsKey).toList();
+        if (!unselected.isEmpty()) {
+            all.add("Run " + main.id() + " has not selected these topics, so their copies are from older runs: "
+                    + Report.some(unselected) + ".");
+        }
         all.addAll(notes);
         List<SavedTopic> chosen = topics();
         List<String> transactional = names(chosen, topic -> topic.partitions().stream()
@@ -303,8 +314,7 @@ final class RestorePoint {
         SavedTopic result() {
             // The topic's last copy is from before its encryption, but the operator no longer wants these records in
             // clear.
-            boolean isEncryptedNow =
-                    Run.ENCRYPTED.equals(runs.get(runs.size() - 1).skipped().get(name));
+            boolean isEncryptedNow = Run.isEncryptedSinceLastCopy(name, runs);
             return (isEncryptedNow ? topic.with(LogConfigKeys.ENCRYPTION, "true") : topic).with(partitions);
         }
 

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -18,6 +19,8 @@ import java.util.SortedMap;
  * @param erasures for each topic with an erasure, a time that only copies from after its last erasure have reached
  * @param hasAllGroups false if the offsets of some groups could not be read
  * @param addedBytes the size of the objects with the records that this run has added
+ * @param unselected the {@link KnownTopics} that this run has not selected, and whether each is encrypted by now
+ * @param cut null if the run has seen no transaction, and in version 1
  */
 record Run(
         @JsonProperty("id") String id,
@@ -29,16 +32,34 @@ record Run(
         @JsonProperty("skipped") SortedMap<String, String> skipped,
         @JsonProperty("erasures") Map<String, Long> erasures,
         @JsonProperty("hasAllGroups") boolean hasAllGroups,
-        @JsonProperty("addedBytes") long addedBytes) {
+        @JsonProperty("addedBytes") long addedBytes,
+        @JsonProperty("unselected") Map<String, Boolean> unselected,
+        @JsonProperty("cut") Cut cut) {
     /** The reason in {@link #skipped} for an encrypted topic. A restore looks for it, so it is a part of the format. */
     static final String ENCRYPTED = "It is encrypted, and a backup is not. --allow-unencrypted saves it anyway.";
 
     /** The reason for a topic that pruning has taken out of a run which it keeps for other topics. */
     static final String PRUNED = "--prune has deleted that copy.";
 
+    /** The reason for a named topic that the cluster does not have. Later runs look for it. */
+    static final String NONEXISTENT = "It does not exist.";
+
     static final String ID = "\\d{1,18}-[0-9a-f]{8}";
     static final Comparator<String> ORDER =
             Comparator.comparingLong(Run::sequence).thenComparing(Comparator.naturalOrder());
+
+    Run {
+        unselected = unselected == null ? Map.of() : unselected;
+    }
+
+    /**
+     * The result of a run's search for a cut. The cut itself is in each {@link SavedPartition}.
+     *
+     * @param obstacle why the run has no cut, as a clause; null if it has one
+     * @param heldBack the topics in which an open transaction has kept the run from records that are older than its
+     *     groups' offsets
+     */
+    record Cut(@JsonProperty("obstacle") String obstacle, @JsonProperty("heldBack") Set<String> heldBack) {}
 
     /**
      * The summary of a {@link SavedTopic}.
@@ -67,6 +88,25 @@ record Run(
 
     boolean has(String topic) {
         return topics.containsKey(topic);
+    }
+
+    boolean hasCut() {
+        return cut != null && cut.obstacle == null;
+    }
+
+    boolean holdsBack(String topic) {
+        return cut != null && cut.heldBack.contains(topic);
+    }
+
+    /** Whether a run after the last copy of a topic has found it encrypted. */
+    static boolean isEncryptedSinceLastCopy(String topic, List<Run> runs) {
+        for (int index = runs.size() - 1; index >= 0 && !runs.get(index).has(topic); index--) {
+            Run run = runs.get(index);
+            if (ENCRYPTED.equals(run.skipped.get(topic)) || run.unselected.getOrDefault(topic, false)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the last of the runs that has the topic. */

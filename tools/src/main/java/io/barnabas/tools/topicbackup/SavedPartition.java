@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import java.util.List;
@@ -13,13 +14,34 @@ import java.util.Map;
  * @param chunks its committed records, in order
  * @param history tells a later run whether the log still continues this one
  * @param groups the committed offsets by group id
+ * @param cut null if the run has no cut, or if that has all these records and the same offsets
  */
 record SavedPartition(
         @JsonProperty("start") long start,
         @JsonProperty("end") long end,
         @JsonProperty("chunks") List<Chunk> chunks,
         @JsonProperty("history") History history,
-        @JsonProperty("groups") Map<String, Commit> groups) {
+        @JsonProperty("groups") Map<String, Commit> groups,
+        @JsonProperty("cut") @JsonInclude(JsonInclude.Include.NON_NULL) Cut cut) {
+    SavedPartition(long start, long end, List<Chunk> chunks, History history, Map<String, Commit> groups) {
+        this(start, end, chunks, history, groups, null);
+    }
+
+    /**
+     * A partition's part of a cut that splits no transaction. The transactions of several producers overlap, so an
+     * offset alone could not describe it.
+     *
+     * @param end the first offset after the cut
+     * @param later by producer id, the offset from which that producer's records are after the cut too
+     * @param laterRecords the number of those records below the end
+     * @param groups the committed offsets at the cut
+     */
+    record Cut(
+            @JsonProperty("end") long end,
+            @JsonProperty("later") Map<Long, Long> later,
+            @JsonProperty("laterRecords") long laterRecords,
+            @JsonProperty("groups") Map<String, Commit> groups) {}
+
     /** The committed offset of a group, without its leader epoch, which means nothing in a restored log. */
     record Commit(@JsonProperty("offset") long offset, @JsonProperty("metadata") String metadata) {}
 
@@ -48,7 +70,7 @@ record SavedPartition(
     }
 
     SavedPartition withChunks(List<Chunk> otherChunks) {
-        return new SavedPartition(start, end, otherChunks, history, groups);
+        return new SavedPartition(start, end, otherChunks, history, groups, cut);
     }
 
     long records() {

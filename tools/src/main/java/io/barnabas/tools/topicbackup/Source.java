@@ -19,6 +19,7 @@ import io.barnabas.common.Uuid;
 import io.barnabas.common.message.DescribeErasuresResponseData.DescribedErasure;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.tier.MetadataRecords;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -244,6 +245,14 @@ final class Source {
         return settings;
     }
 
+    /** Returns those of the topics whose settings can be read, and say that they are encrypted. */
+    static Set<String> encrypted(Admin admin, Set<String> topics) throws InterruptedException {
+        Map<String, Config> settings = new Source(admin, new TreeMap<>()).settings(topics);
+        settings.values().removeIf(config -> config.entries().stream()
+                .noneMatch(entry -> entry.name().equals(LogConfigKeys.ENCRYPTION) && "true".equals(entry.value())));
+        return settings.keySet();
+    }
+
     private static SavedTopic saved(TopicDescription topic, Config config) {
         Map<String, String> settings = new TreeMap<>();
         Set<String> chosen = new TreeSet<>();
@@ -275,7 +284,7 @@ final class Source {
         Errors error = failure instanceof ApiException api ? api.error() : Errors.UNKNOWN_SERVER_ERROR;
         return switch (error) {
             case TOPIC_AUTHORIZATION_FAILED -> "This user needs the permissions Read and DescribeConfigs on it.";
-            case UNKNOWN_TOPIC_OR_PARTITION -> "It does not exist.";
+            case UNKNOWN_TOPIC_OR_PARTITION -> Run.NONEXISTENT;
             default -> failure.getMessage();
         };
     }

@@ -29,6 +29,8 @@ final class Backups {
 
     Map<String, SavedPartition.Commit> groups = Map.of();
     Map<String, Long> erasures = Map.of();
+    Map<String, Boolean> unselected = Map.of();
+    Run.Cut cut;
     long tombstonesSafeUntilMs = Long.MAX_VALUE;
     long tombstoneLifeMs = -1;
     List<String> warnings;
@@ -111,7 +113,18 @@ final class Backups {
                     new Run.Topic(partitions.size(), topic.records(), 0, erasures.getOrDefault(name, 0L), accidents));
         }
         Run run = new Run(
-                nextId(), "cluster", endedMs, endedMs, "_schemas", summaries, new TreeMap<>(), erasures, true, 0);
+                nextId(),
+                "cluster",
+                endedMs,
+                endedMs,
+                "_schemas",
+                summaries,
+                new TreeMap<>(),
+                erasures,
+                true,
+                0,
+                unselected,
+                cut);
         store.finish(run, topics.keySet().stream().map(last::get).toList());
         runs.add(run);
         return run;

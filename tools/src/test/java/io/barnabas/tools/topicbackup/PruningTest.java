@@ -147,7 +147,8 @@ class PruningTest {
         prune(true, writtenMs + 2 * Pruning.ABANDONED_MS);
 
         assertEquals(1, objects());
-        Run late = new Run(backups.nextId(), "cluster", 0, 0, "", new TreeMap<>(), new TreeMap<>(), Map.of(), true, 0);
+        Run late = new Run(
+                backups.nextId(), "cluster", 0, 0, "", new TreeMap<>(), new TreeMap<>(), Map.of(), true, 0, null, null);
         assertThrows(TerseException.class, () -> backups.store.finish(late, List.of()));
     }
 

@@ -119,6 +119,19 @@ class RestorePointTest {
     }
 
     @Test
+    void shouldRestoreATopicThatTheNewestRunHasNotSelectedAndKnowOfItsEncryption() throws Exception {
+        backups.run(100, log.write(10));
+        backups.unselected = Map.of("orders", true);
+        backups.run(200, Map.of("other", List.of(new FakeLog())));
+
+        RestorePoint all = point(RestorePoint.NO_CUT);
+
+        assertEquals(List.of("orders", "other"), RestorePoint.names(all.topics(), any -> true));
+        assertEquals(List.of("orders"), RestorePoint.names(all.topics(), SavedTopic::wasEncrypted));
+        assertTrue(all.notes().get(0).contains("has not selected these topics"), all.notes()::toString);
+    }
+
+    @Test
     void shouldPointToAnOlderRunWithMuchMoreData() throws Exception {
         backups.run(100, log.write(10, 10, 10));
         log.start = 2;
