@@ -87,6 +87,9 @@ final class Accidents {
             if (now.history().truncations() > old.history().truncations()) {
                 return Optional.of("was truncated");
             }
+            if (SavedTopic.isRepartition(after.name())) {
+                continue;
+            }
             long unexpired = recordsFrom(old, expiry.offset(old, expiredBeforeMs));
             // A limit of the size deletes whole segments, which can be far larger than the limit. It leaves at least
             // the limit, of which markers and aborted records are not in the backup.

@@ -60,6 +60,13 @@ final class BackupReport extends Report {
                 + Quantities.count(groupCount, "group") + ".");
         out.println("It has added " + Quantities.count(addedRecords, "record") + ", compressed to "
                 + Quantities.bytes(run.addedBytes()) + ".");
+        if (saved.stream().anyMatch(topic -> topic.hasTransactions() || run.holdsBack(topic.name()))) {
+            out.println(
+                    run.hasCut()
+                            ? "It has a cut, at which a restore splits no transaction."
+                            : "It has no cut, because " + run.cut().obstacle()
+                                    + ". A restore of its transactional topics needs --allow-inconsistent.");
+        }
         fullCopies.keySet().removeAll(skipped.keySet());
         sentences("Copied from the start", lines(fullCopies));
         sentences(

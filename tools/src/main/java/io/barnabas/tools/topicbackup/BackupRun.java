@@ -69,7 +69,12 @@ final class BackupRun {
                 bases,
                 report,
                 new TopicCopies.Start(id, startedMs, erasures));
-        List<SavedTopic> saved = new ArrayList<>(copies.copy(source.survey(topics), groups));
+        CutCheck.Outcome copied;
+        try (var transactions = new LiveCutSource(admin, clientSettings, transfer, topics.values())) {
+            CutSearch.Result found = new CutSearch(transactions, groups, () -> System.nanoTime() / 1_000_000).run();
+            copied = new CutCheck(transactions, found).apply(copies.copy(source.survey(topics), groups));
+        }
+        List<SavedTopic> saved = new ArrayList<>(copied.topics());
         if (schemas != null) {
             saved.addAll(copies.copy(source.survey(new TreeMap<>(Map.of(schemas.name(), schemas))), groups));
         }
@@ -96,7 +101,7 @@ final class BackupRun {
                 report.groupFailures.isEmpty(),
                 added.stream().mapToLong(Chunk::storedBytes).sum(),
                 known.withEncryption(unselected, Source.encrypted(admin, unselected)),
-                null);
+                copied.cut());
         store.finish(run, merged);
         report.print(
                 run,

@@ -44,6 +44,10 @@ record Chunk(
                 .toList();
     }
 
+    Chunk withRecords(long count) {
+        return new Chunk(run, number, from, to, count, bytes, maxTimestamp, objectBytes, storedBytes, checksum);
+    }
+
     private Chunk narrowed(long newFrom, long newTo) {
         LongUnaryOperator share = all -> (long) Math.ceil((double) all * (newTo - newFrom) / (to - from));
         return new Chunk(

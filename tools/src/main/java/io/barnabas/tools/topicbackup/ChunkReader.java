@@ -53,6 +53,11 @@ final class ChunkReader {
     /** Returns a batch of the records in a range of offsets, or null if there are none. */
     private static RecordBatch cut(RecordBatch batch, long from, long to) {
         RecordBatchBuilder part = new RecordBatchBuilder(Compression.of(batch.compressionType())).baseOffset(from);
+        if (batch.isTransactional()) {
+            // A cut tells transactions apart by their producer.
+            part.producerState(batch.producerId(), batch.producerEpoch(), batch.baseSequence())
+                    .transactional(true);
+        }
         if (batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
             part.logAppendTime(batch.maxTimestamp());
         }

@@ -42,13 +42,15 @@ import java.util.stream.Stream;
  * @param createdMs also the time of the groups' commits
  * @param topics with their new ids and their overrides. {@code __consumer_offsets} is among them, without records
  * @param replicas the brokers of each partition, by topic, the preferred leader first
+ * @param inconsistency the sentences about a restore without a cut, to which the operator has agreed; otherwise null
  */
 record ClusterPlan(
         @JsonProperty("clusterId") String clusterId,
         @JsonProperty("createdMs") long createdMs,
         @JsonProperty("brokers") SortedSet<Integer> brokers,
         @JsonProperty("topics") List<SavedTopic> topics,
-        @JsonProperty("replicas") Map<String, Map<Integer, List<Integer>>> replicas) {
+        @JsonProperty("replicas") Map<String, Map<Integer, List<Integer>>> replicas,
+        @JsonProperty("inconsistency") String inconsistency) {
     /** The defaults of offsets.topic.num.partitions and offsets.topic.replication.factor. Brokers take an existing topic as it is. */
     private static final int GROUP_PARTITIONS = 50;
 
@@ -96,7 +98,11 @@ record ClusterPlan(
                         topic.partitions().size(), topic.replicationFactor(), ThreadLocalRandom.current()::nextInt)));
         SortedSet<Integer> ids =
                 new TreeSet<>(brokers.stream().map(ReplicaPlacer.Candidate::id).toList());
-        return new ClusterPlan(Uuid.randomUuid().toString(), nowMs, ids, topics, replicas);
+        return new ClusterPlan(Uuid.randomUuid().toString(), nowMs, ids, topics, replicas, null);
+    }
+
+    ClusterPlan withInconsistency(String sentences) {
+        return new ClusterPlan(clusterId, createdMs, brokers, topics, replicas, sentences);
     }
 
     private static SavedTopic planned(

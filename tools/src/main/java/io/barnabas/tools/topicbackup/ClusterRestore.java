@@ -32,14 +32,17 @@ final class ClusterRestore extends Report {
         List<ReplicaPlacer.Candidate> brokers = options.brokers();
         ToIntFunction<SavedTopic> replicas = topic -> options.replicas(topic, brokers.size());
         List<String> notes = new ArrayList<>();
-        ClusterPlan plan = ClusterPlan.of(point.topics(), brokers, replicas, System.currentTimeMillis(), notes::add);
+        ClusterPlan plan = ClusterPlan.of(point.topics(), brokers, replicas, System.currentTimeMillis(), notes::add)
+                .withInconsistency(point.inconsistency()
+                        .map(RestorePoint.Inconsistency::problem)
+                        .orElse(null));
         List<String> encrypted = RestorePoint.names(point.topics(), SavedTopic::wasEncrypted);
         if (!encrypted.isEmpty()) {
             notes.add("These topics are restored unencrypted. Set barnabas.encryption=true for them afterwards: "
                     + some(encrypted) + ".");
         }
         notes.add(
-                "Each record keeps its offset. Groups continue at the offsets that they had committed in the run that is named.");
+                "Each record keeps its offset. Groups continue at the offsets that they had committed in the run that is named, unless a note above says otherwise.");
         notes.add("The backup does not know of erasures since its last run. Request those again in the new cluster.");
         RestoreReport report = new RestoreReport(options, point, out);
         report.print("Restore from " + store.url() + " as a new cluster, with new topic ids.", replicas, notes);
@@ -68,8 +71,16 @@ final class ClusterRestore extends Report {
                 + " --execute");
     }
 
-    void broker(BackupStore store, Transfer transfer) throws IOException, InterruptedException {
+    private ClusterPlan readPlan() throws IOException {
         ClusterPlan plan = ClusterPlan.read(options.plan);
+        if (plan.inconsistency() != null) {
+            out.println("The plan has the operator's consent to the following. " + plan.inconsistency());
+        }
+        return plan;
+    }
+
+    void broker(BackupStore store, Transfer transfer) throws IOException, InterruptedException {
+        ClusterPlan plan = readPlan();
         KafkaConfig config = KafkaConfig.of(PropertiesFile.read(options.restoreBroker, options.overrides));
         BrokerRestore restore = new BrokerRestore(
                 plan,
@@ -93,7 +104,7 @@ final class ClusterRestore extends Report {
     }
 
     void zooKeeper() throws IOException {
-        ClusterPlan plan = ClusterPlan.read(options.plan);
+        ClusterPlan plan = readPlan();
         NewCluster cluster = new NewCluster(
                 plan.clusterId(), plan.brokers(), plan.metadata(), options.inventories, System.currentTimeMillis());
         Map<String, String> tls = options.tlsFile == null ? Map.of() : Tool.propertiesFrom(options.tlsFile);

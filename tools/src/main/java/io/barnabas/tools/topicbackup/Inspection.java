@@ -38,6 +38,7 @@ final class Inspection extends Report {
                                         .mapToLong(Run.Topic::records)
                                         .sum())),
                         new Column<>("ADDED", run -> Quantities.bytes(run.addedBytes())),
+                        new Column<>("CUT", run -> run.hasCut() ? "yes" : "no"),
                         new Column<>(
                                 "NOT-SAVED",
                                 run -> some(run.skipped().keySet().stream()

@@ -91,7 +91,11 @@ final class PartitionCopy {
 
     /** Whether the previous run's records were given up because tombstones for them may be gone. */
     boolean hasMissedTombstones() {
-        return job.previous() != null && !job.isFull() && !isIncremental && warnings.isEmpty();
+        return job.previous() != null
+                && !job.isFull()
+                && !isIncremental
+                && warnings.isEmpty()
+                && !SavedTopic.isRepartition(job.name().topic());
     }
 
     SavedPartition run() throws IOException, InterruptedException {
@@ -173,7 +177,8 @@ final class PartitionCopy {
 
     private void onDeleted(long from, long to) {
         // Before the first copy of a partition, nobody expects the backup to have the records that retention deletes.
-        if (job.previous() != null) {
+        // Kafka Streams deletes only what it has processed.
+        if (job.previous() != null && !SavedTopic.isRepartition(job.name().topic())) {
             warnings.add("The offsets " + from + " to " + (to - 1) + " of " + job.name()
                     + " were deleted before a run could read them.");
         }

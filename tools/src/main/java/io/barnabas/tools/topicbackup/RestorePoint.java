@@ -39,8 +39,36 @@ final class RestorePoint {
     /** The run that decides which topics there are. */
     private final Run main;
 
+    /** The runs that ended after the point in time. */
+    private final List<Run> laterRuns;
+
     /** The id of the newest run that supplies records. */
     private String newestUsed;
+
+    private Inconsistency inconsistency;
+
+    /**
+     * A topic as it is restored so far, and where it comes from.
+     *
+     * @param base the run that is taken whole, or null if no run before the point in time has the topic
+     * @param inBase the topic in that run, with its cut
+     */
+    record Part(SavedTopic all, Run base, SavedTopic inBase) {
+        String name() {
+            return all.name();
+        }
+
+        boolean isHeldBack() {
+            return base != null && base.holdsBack(name());
+        }
+    }
+
+    /**
+     * The finding that a restore does not stop at a cut.
+     *
+     * @param advice how to go on, or null if the options have asked for this
+     */
+    record Inconsistency(String problem, String advice) {}
 
     /**
      * Chooses the records.
@@ -57,11 +85,13 @@ final class RestorePoint {
         this.untilMs = untilMs;
         List<Run> ended = chosen != null
                 ? List.of(chosen)
-                : runs.stream().filter(run -> run.endedMs() <= untilMs).toList();
+                : new RunClock(store, untilMs).endedBefore(runs, selection::matches, notes::add);
         main = ended.isEmpty() ? runs.get(0) : ended.get(ended.size() - 1);
         newestUsed = main.id();
-        Optional<Run> next =
-                runs.stream().filter(run -> run.endedMs() > untilMs).findFirst();
+        laterRuns = runs.stream()
+                .filter(run -> untilMs != NO_CUT && (ended.isEmpty() || Run.ORDER.compare(run.id(), main.id()) > 0))
+                .toList();
+        Optional<Run> next = laterRuns.stream().findFirst();
         SortedSet<String> names = new TreeSet<>(selection.named());
         names.addAll(main.topics().keySet());
         names.addAll(main.skipped().keySet());
@@ -75,8 +105,7 @@ final class RestorePoint {
         for (String name : names) {
             Run base = Run.lastWith(name, ended).orElse(null);
             // If the last run lacks the topic, it was either not selected, or deleted. A deleted topic in an older run
-            // is not the one
-            // that was created between the last run and the cut.
+            // is not the one that was created between the last run and the point in time.
             boolean isNew = base != null
                     && !main.has(name)
                     && !main.skipped().containsKey(name)
@@ -109,7 +138,7 @@ final class RestorePoint {
 
     private void addLaterRecords() throws IOException, InterruptedException {
         Growing schemas = topics.get(main.schemasTopic());
-        for (Run run : runs) {
+        for (Run run : laterRuns) {
             List<Growing> open = topics.values().stream()
                     .filter(topic -> topic != schemas && topic.continuesIn(run))
                     .toList();
@@ -122,7 +151,7 @@ final class RestorePoint {
         }
         // A record's timestamp can be older than its schema. So the schemas reach as far as any run that supplies
         // records.
-        for (Run run : runs) {
+        for (Run run : laterRuns) {
             if (schemas != null && schemas.continuesIn(run) && Run.ORDER.compare(run.id(), newestUsed) <= 0) {
                 schemas.extend(run, store.topics(run.id()).get(schemas.name), NO_CUT);
             }
@@ -171,6 +200,48 @@ final class RestorePoint {
                 .toList();
     }
 
+    /** The topics, except that of the schema registry, which is never cut. */
+    List<Part> parts() {
+        return topics.values().stream()
+                .filter(each -> !each.name.equals(main.schemasTopic()))
+                .map(each -> new Part(
+                        each.topic.with(List.copyOf(each.partitions)),
+                        each.base,
+                        each.base == null ? null : each.topic))
+                .toList();
+    }
+
+    /** Restores these partitions of a topic instead. */
+    void replace(SavedTopic topic) {
+        List<SavedPartition> partitions = topics.get(topic.name()).partitions;
+        partitions.clear();
+        partitions.addAll(topic.partitions());
+    }
+
+    /** The same for partitions that have only records of the topic's base run. */
+    void stopInBase(SavedTopic topic) {
+        replace(topic);
+        topics.get(topic.name()).hasLaterRecords = false;
+    }
+
+    void note(String sentence) {
+        notes.add(sentence);
+    }
+
+    void setInconsistency(Inconsistency found) {
+        inconsistency = found;
+        notes.add(found.problem());
+    }
+
+    Optional<Inconsistency> inconsistency() {
+        return Optional.ofNullable(inconsistency);
+    }
+
+    /** Returns the id of the run from which a topic gets its settings. */
+    String runOfSettings(String topic) {
+        return topics.get(topic).first.id();
+    }
+
     /** Does without the records of a damaged object. */
     void leaveOut(Chunk chunk, String note) {
         lost.add(chunk.key());
@@ -206,7 +277,9 @@ final class RestorePoint {
     /** The sentences that a person must read before the restore. */
     List<String> notes() {
         List<String> all = new ArrayList<>();
-        topics.values().forEach(topic -> noteLargerRun(topic, all));
+        topics.values().stream()
+                .filter(topic -> !SavedTopic.isRepartition(topic.name))
+                .forEach(topic -> noteLargerRun(topic, all));
         main.skipped().forEach((name, reason) -> {
             if (topics.containsKey(name)) {
                 all.add("Run " + main.id() + " could not save " + name + ", so its copy is from another run: "
@@ -216,17 +289,15 @@ final class RestorePoint {
         List<String> unselected =
                 main.unselected().keySet().stream().filter(topics::containsKey).toList();
         if (!unselected.isEmpty()) {
-            all.add("Run " + main.id() + " has not selected these topics, so their copies are from older runs: "
+            all.add("Run " + main.id()
+                    + " has not selected these topics, so their copies are from older runs, and can lack the results of records that a group has read since: "
                     + Report.some(unselected) + ".");
         }
         all.addAll(notes);
         List<SavedTopic> chosen = topics();
-        List<String> transactional = names(chosen, topic -> topic.partitions().stream()
-                .anyMatch(partition -> partition.history().hasTransactions()));
-        if (!transactional.isEmpty()) {
-            all.add(
-                    "A transaction across partitions can be cut in two, because each partition is saved and cut on its own: "
-                            + Report.some(transactional) + ".");
+        if (chosen.stream().anyMatch(topic -> SavedTopic.isOfStreams(topic.name()))) {
+            all.add("Delete the state directories of Kafka Streams applications before you start them, because their"
+                    + " local state is newer than the restored topics.");
         }
         List<String> compacted = names(chosen, topic -> topic.hasPolicy("compact"));
         if (!compacted.isEmpty()) {
@@ -245,7 +316,7 @@ final class RestorePoint {
                             + Report.some(frozen) + ".");
         }
         List<String> withoutBase = names(chosen, topic -> topics.get(topic.name()).base == null);
-        if (!withoutBase.isEmpty()) {
+        if (!withoutBase.isEmpty() && inconsistency == null) {
             all.add(
                     "No run before that time has these topics. A group that had read further in the next run continues at the end of"
                             + " the restored records: " + Report.some(withoutBase) + ".");
@@ -285,7 +356,7 @@ final class RestorePoint {
     private final class Growing {
         private final String name;
 
-        /** The run that is taken whole. Null if the topic is newer than the last run before the cut. */
+        /** The run that is taken whole. Null if the topic is newer than the last run before the point in time. */
         private final Run base;
 
         private final List<SavedPartition> partitions = new ArrayList<>();
@@ -308,7 +379,7 @@ final class RestorePoint {
         void begin(SavedTopic saved) {
             first = base;
             topic = saved;
-            partitions.addAll(saved.partitions());
+            partitions.addAll(saved.withoutCut().partitions());
         }
 
         SavedTopic result() {
@@ -319,10 +390,7 @@ final class RestorePoint {
         }
 
         boolean continuesIn(Run run) {
-            return !isClosed
-                    && run.has(name)
-                    && run.endedMs() > untilMs
-                    && (base == null || Run.ORDER.compare(run.id(), base.id()) > 0);
+            return !isClosed && run.has(name);
         }
 
         /** Adds the records of a later run, up to the first one after a time. Returns whether there were any. */

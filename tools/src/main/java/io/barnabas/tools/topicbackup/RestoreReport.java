@@ -53,7 +53,7 @@ final class RestoreReport extends Report {
 
     /**
      * @param inClear the encrypted topics that the restore would store unencrypted
-     * @throws TerseException unless the options allow these topics, and those with erased records
+     * @throws TerseException unless the options allow these topics, those with erased records, and a restore without a cut
      */
     void throwIfNotAllowed(List<String> inClear, Map<String, Long> liveErasures) {
         List<String> erased = point.erased(liveErasures);
@@ -69,6 +69,10 @@ final class RestoreReport extends Report {
                     "These topics were encrypted, and this restore would store them unencrypted: " + some(inClear)
                             + ". Nothing was changed.",
                     "restore them into a running cluster with a master key, or add --allow-unencrypted.");
+        }
+        RestorePoint.Inconsistency found = point.inconsistency().orElse(null);
+        if (found != null && !options.allowInconsistent && !options.ignoreCut) {
+            throw new TerseException(found.problem() + " Nothing was changed.", found.advice());
         }
     }
 }

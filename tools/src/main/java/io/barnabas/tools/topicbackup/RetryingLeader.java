@@ -47,8 +47,12 @@ final class RetryingLeader implements Leader {
 
     /** It refuses to talk to another topic with the same name. */
     RetryingLeader(LeaderClient client, TopicPartition partition, Uuid topicId) {
+        this(client, PartitionTarget.committed(partition, topicId));
+    }
+
+    RetryingLeader(LeaderClient client, PartitionTarget target) {
         this.client = client;
-        this.target = PartitionTarget.committed(partition, topicId);
+        this.target = target;
         this.requestTimeoutMs = client.settings().requestTimeoutMs();
     }
 

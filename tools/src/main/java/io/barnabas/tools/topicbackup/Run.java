@@ -20,7 +20,7 @@ import java.util.SortedMap;
  * @param hasAllGroups false if the offsets of some groups could not be read
  * @param addedBytes the size of the objects with the records that this run has added
  * @param unselected the {@link KnownTopics} that this run has not selected, and whether each is encrypted by now
- * @param cut null if the run has seen no transaction, and in version 1
+ * @param cut null in version 1
  */
 record Run(
         @JsonProperty("id") String id,
@@ -56,8 +56,8 @@ record Run(
      * The result of a run's search for a cut. The cut itself is in each {@link SavedPartition}.
      *
      * @param obstacle why the run has no cut, as a clause; null if it has one
-     * @param heldBack the topics in which an open transaction has kept the run from records that are older than its
-     *     groups' offsets
+     * @param heldBack the topics that lack records which are older than the run's offsets of groups, because an open
+     *     transaction has hidden them, or Kafka Streams has purged them
      */
     record Cut(@JsonProperty("obstacle") String obstacle, @JsonProperty("heldBack") Set<String> heldBack) {}
 
@@ -96,6 +96,11 @@ record Run(
 
     boolean holdsBack(String topic) {
         return cut != null && cut.heldBack.contains(topic);
+    }
+
+    /** Whether the run cannot vouch that its groups' offsets are not ahead of a topic's committed records. */
+    boolean mayLackRecordsOf(String topic) {
+        return holdsBack(topic) || skipped.containsKey(topic) || unselected.containsKey(topic);
     }
 
     /** Whether a run after the last copy of a topic has found it encrypted. */

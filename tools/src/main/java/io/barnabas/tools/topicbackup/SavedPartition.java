@@ -2,7 +2,9 @@ package io.barnabas.tools.topicbackup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.epoch.EpochEntry;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +16,7 @@ import java.util.Map;
  * @param chunks its committed records, in order
  * @param history tells a later run whether the log still continues this one
  * @param groups the committed offsets by group id
- * @param cut null if the run has no cut, or if that has all these records and the same offsets
+ * @param cut null if the run has no cut, or if that has all these records. A restore stops at it unless it is null
  */
 record SavedPartition(
         @JsonProperty("start") long start,
@@ -33,14 +35,17 @@ record SavedPartition(
      *
      * @param end the first offset after the cut
      * @param later by producer id, the offset from which that producer's records are after the cut too
-     * @param laterRecords the number of those records below the end
-     * @param groups the committed offsets at the cut
      */
-    record Cut(
-            @JsonProperty("end") long end,
-            @JsonProperty("later") Map<Long, Long> later,
-            @JsonProperty("laterRecords") long laterRecords,
-            @JsonProperty("groups") Map<String, Commit> groups) {}
+    record Cut(@JsonProperty("end") long end, @JsonProperty("later") Map<Long, Long> later) {
+        /** Returns the lowest offset that can be after the cut. */
+        long firstLater() {
+            return later.values().stream().reduce(end, Math::min);
+        }
+
+        boolean has(RecordBatch batch) {
+            return batch.baseOffset() < Math.min(end, later.getOrDefault(batch.producerId(), end));
+        }
+    }
 
     /** The committed offset of a group, without its leader epoch, which means nothing in a restored log. */
     record Commit(@JsonProperty("offset") long offset, @JsonProperty("metadata") String metadata) {}
@@ -71,6 +76,23 @@ record SavedPartition(
 
     SavedPartition withChunks(List<Chunk> otherChunks) {
         return new SavedPartition(start, end, otherChunks, history, groups, cut);
+    }
+
+    SavedPartition withGroups(Map<String, Commit> otherGroups) {
+        return new SavedPartition(start, end, chunks, history, otherGroups, cut);
+    }
+
+    SavedPartition withCut(Cut otherCut) {
+        return new SavedPartition(start, end, chunks, history, groups, otherCut);
+    }
+
+    /** Reads the batches that a restore writes. */
+    void read(BackupStore store, ChunkReader.BatchConsumer consumer) throws IOException {
+        store.read(chunks, batch -> {
+            if (cut == null || cut.has(batch)) {
+                consumer.accept(batch);
+            }
+        });
     }
 
     long records() {

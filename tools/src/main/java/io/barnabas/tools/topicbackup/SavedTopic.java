@@ -79,6 +79,34 @@ record SavedTopic(
                 .toList());
     }
 
+    SavedTopic withoutCut() {
+        return with(partitions.stream().map(each -> each.withCut(null)).toList());
+    }
+
+    /** Whether Kafka Streams passes records through a topic of this name, and deletes them when it has processed them. */
+    static boolean isRepartition(String topic) {
+        return topic.endsWith("-repartition")
+                || topic.endsWith("-subscription-registration-topic")
+                || topic.endsWith("-subscription-response-topic")
+                || topic.matches(".*-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic");
+    }
+
+    /** Whether a topic of this name has the state of a Kafka Streams application. */
+    static boolean isOfStreams(String topic) {
+        return isRepartition(topic) || topic.endsWith("-changelog");
+    }
+
+    boolean hasTransactions() {
+        return partitions.stream().anyMatch(partition -> partition.history().hasTransactions());
+    }
+
+    /** The groups that have an offset in any partition. */
+    Set<String> groups() {
+        Set<String> groups = new TreeSet<>();
+        partitions.forEach(partition -> groups.addAll(partition.groups().keySet()));
+        return groups;
+    }
+
     List<Chunk> chunks() {
         return partitions.stream()
                 .flatMap(partition -> partition.chunks().stream())

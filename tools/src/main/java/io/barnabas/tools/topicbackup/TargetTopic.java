@@ -8,7 +8,6 @@ import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.CreateTopicsOptions;
 import io.barnabas.clients.admin.NewTopic;
 import io.barnabas.clients.admin.TopicDescription;
-import io.barnabas.common.Quantities;
 import io.barnabas.common.ShellWord;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.concurrent.Backoff;
@@ -65,12 +64,19 @@ final class TargetTopic {
     /**
      * Asks the cluster which settings it accepts. It changes nothing.
      *
+     * @param run the id of the run that has the saved settings
      * @param existing the topic with that name, or null
      * @param doubtful the settings that the cluster has refused for other topics. They are tried separately, which saves requests
      * @throws TerseException if the existing topic is not an unfinished restore of the saved one
      */
     TargetTopic(
-            Admin admin, SavedTopic saved, String name, int replicas, TopicDescription existing, Set<String> doubtful)
+            Admin admin,
+            SavedTopic saved,
+            String run,
+            String name,
+            int replicas,
+            TopicDescription existing,
+            Set<String> doubtful)
             throws ExecutionException, InterruptedException {
         this.admin = admin;
         this.saved = saved;
@@ -80,7 +86,9 @@ final class TargetTopic {
         if (exists) {
             throwIfForeign(existing);
         }
-        Map<String, String> required = new TreeMap<>(RetentionFreeze.SETTINGS);
+        Map<String, String> freeze = new TreeMap<>(RetentionFreeze.SETTINGS);
+        freeze.put(FreezeEnd.LABEL, FreezeEnd.label(run, saved.name()));
+        Map<String, String> required = new TreeMap<>(freeze);
         required.put(LogConfigKeys.DELETE_RETENTION_MS, saved.restoreMark());
         Optional<String> refusal = refusal(required);
         if (refusal.isPresent()) {
@@ -91,7 +99,7 @@ final class TargetTopic {
         original = saved.overrides(this.replicas);
         Map<String, String> beside = new TreeMap<>(original);
         beside.keySet().removeAll(RetentionFreeze.SETTINGS.keySet());
-        frozen = accepted(RetentionFreeze.SETTINGS, beside, doubtful, refused);
+        frozen = accepted(freeze, beside, doubtful, refused);
         original.keySet().removeAll(refused.keySet());
         required.putAll(without(frozen, Set.of(LogConfigKeys.DELETE_RETENTION_MS)));
         // A release that refuses one of these does not have that limit.
@@ -232,26 +240,9 @@ final class TargetTopic {
     String loss(long nowMs) {
         SavedTopic after = new SavedTopic(name, saved.id(), replicas, original, Set.of(), saved.partitions());
         long expiredBeforeMs = nowMs - after.retention(LogConfigKeys.RETENTION_MS);
-        List<String> parts = new ArrayList<>();
         long expired = saved.partitions().stream()
                 .mapToLong(each -> each.recordsBefore(expiredBeforeMs))
                 .sum();
-        if (expired > 0 && expired == saved.records()) {
-            return "ALL RECORDS, because they are older than its retention.ms";
-        }
-        if (expiredBeforeMs > 0) {
-            parts.add("the records from before " + Run.time(expiredBeforeMs)
-                    + (expired > 0 ? ", which are at least " + Quantities.count(expired) : ", if there are any"));
-        }
-        long excess = saved.partitions().stream()
-                .mapToLong(each -> Math.max(0, each.bytes() - after.retention(LogConfigKeys.RETENTION_BYTES)))
-                .sum();
-        if (excess > 0) {
-            parts.add("about " + Quantities.bytes(excess) + " beyond its retention.bytes");
-        }
-        if (after.hasPolicy("compact")) {
-            parts.add("the older values of each key");
-        }
-        return parts.isEmpty() ? "nothing" : String.join(", and ", parts);
+        return FreezeEnd.loss(after, expiredBeforeMs, expired, saved.records());
     }
 }

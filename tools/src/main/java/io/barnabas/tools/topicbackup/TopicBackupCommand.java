@@ -85,6 +85,10 @@ public final class TopicBackupCommand extends AdminTool {
                                 transfer);
             } else if (options.restore) {
                 restore(store, transfer);
+            } else if (options.endFreeze) {
+                try (Admin admin = Admin.create(clientSettings())) {
+                    return new FreezeEnd(options, store, admin, out).run();
+                }
             } else if (options.planCluster) {
                 new ClusterRestore(options, out).plan(store, restorePoint(store, transfer));
             } else {
@@ -155,6 +159,7 @@ public final class TopicBackupCommand extends AdminTool {
             err.println(damage.getMessage());
         });
         RestorePoint point = new RestorePoint(store, runs, options.selection(), chosen, untilMs);
+        RestoreCut.apply(options, store, runs, point);
         Salvage.apply(options, store, runs, point, transfer);
         return point;
     }

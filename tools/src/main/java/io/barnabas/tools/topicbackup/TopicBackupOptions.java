@@ -12,6 +12,7 @@ import io.barnabas.tools.Times;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,10 +37,11 @@ final class TopicBackupOptions {
             "restore",
                     "bootstrap-server from | command-config topic include exclude run until as group all-groups"
                             + " replication-factor allow-unencrypted allow-erased rate-limit execute"
-                            + " skip-damaged skip-damaged-in",
+                            + " skip-damaged skip-damaged-in allow-inconsistent ignore-cut",
+            "end-freeze", "bootstrap-server from | command-config topic include exclude execute",
             "plan-cluster",
                     "from plan brokers | topic include exclude run until replication-factor allow-unencrypted allow-erased execute"
-                            + " skip-damaged skip-damaged-in",
+                            + " skip-damaged skip-damaged-in allow-inconsistent ignore-cut",
             "restore-broker", "from plan | override rate-limit execute",
             "restore-zookeeper", "plan inventories | zk-tls-config-file execute");
 
@@ -69,6 +71,11 @@ final class TopicBackupOptions {
     boolean restore;
 
     @Option(
+            names = "--end-freeze",
+            description = "Give the topics of --restore their own retention back, and show what that deletes.")
+    boolean endFreeze;
+
+    @Option(
             names = "--plan-cluster",
             description = "Step 1 of a restore as a new cluster, which keeps every offset: write the plan file.")
     boolean planCluster;
@@ -88,7 +95,8 @@ final class TopicBackupOptions {
 
     @Option(
             names = "--execute",
-            description = "Carry out --prune or a step of a restore. Without it, they only print their plan.")
+            description =
+                    "Carry out --prune, --end-freeze or a step of a restore. Without it, they only print their plan.")
     boolean execute;
 
     @Heading("Store")
@@ -178,7 +186,7 @@ final class TopicBackupOptions {
             paramLabel = "TIME",
             description =
                     "Restore the last run that ended before this time, and the later records up to the first one with a later"
-                            + " timestamp. For example, 2027-01-04T09:00:00Z.")
+                            + " timestamp. Transactional topics and those of Kafka Streams stop at that run's cut. For example, 2027-01-04T09:00:00Z.")
     String until;
 
     @Option(names = "--as", paramLabel = "TOPIC", description = "Restore the one --topic under this name.")
@@ -203,6 +211,17 @@ final class TopicBackupOptions {
             names = "--allow-erased",
             description = "Restore a run from before an erasure, which brings the erased records back.")
     boolean allowErased;
+
+    @Option(
+            names = "--allow-inconsistent",
+            description =
+                    "Restore transactional topics without a cut. That can split transactions, and groups repeat records.")
+    boolean allowInconsistent;
+
+    @Option(
+            names = "--ignore-cut",
+            description = "Also restore the saved records after the run's cut, with the risks of --allow-inconsistent.")
+    boolean ignoreCut;
 
     @Option(
             names = "--skip-damaged",
@@ -256,14 +275,18 @@ final class TopicBackupOptions {
     @Option(
             names = "--bootstrap-server",
             paramLabel = "HOST:PORT",
-            description = "Some brokers of the cluster, separated by commas. Required for --backup and --restore.")
+            description =
+                    "Some brokers of the cluster, separated by commas. Required for --backup, --restore and --end-freeze.")
     String bootstrapServer;
 
     @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
     String commandConfig;
 
+    private List<String> commandLine = List.of();
+
     /** @throws UsageException if the options do not go together, or a value is invalid */
     void check(GivenOptions given) {
+        commandLine = given.words();
         String[] actions = new TreeSet<>(ACTIONS.keySet()).toArray(String[]::new);
         given.requireOne(actions);
         String action = given.among(actions).get(0);
@@ -299,6 +322,20 @@ final class TopicBackupOptions {
         if (!condition) {
             throw new UsageException(mistake);
         }
+    }
+
+    /** Returns the command as it was given, without some options that have a value. */
+    String command(String... dropped) {
+        StringBuilder command = new StringBuilder("bin/kafka-backup.sh");
+        for (Iterator<String> words = commandLine.iterator(); words.hasNext(); ) {
+            String word = words.next();
+            if (!List.of(dropped).contains(word.split("=", 2)[0])) {
+                command.append(' ').append(ShellWord.quote(word));
+            } else if (!word.contains("=")) {
+                words.next();
+            }
+        }
+        return command.toString();
     }
 
     Selection selection() {

@@ -11,6 +11,7 @@ import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.storage.log.LogConfigKeys;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,9 @@ final class TopicCopies {
                 jobs.addAll(jobsOf(live, groups));
             }
         }
+        // Purging and compaction can remove records that the cut needs, so those topics are copied first.
+        jobs.sort(Comparator.comparingInt(
+                job -> SavedTopic.isRepartition(job.name().topic()) ? 0 : job.tombstoneLifeMs() >= 0 ? 1 : 2));
         Map<TopicPartition, PartitionCopy> copies = new ConcurrentHashMap<>();
         Map<TopicPartition, SavedPartition> results = new ConcurrentHashMap<>();
         transfer.forEach("partitions", jobs, LeaderClient.factory(clientSettings, "", ids.keySet()), (job, client) -> {

@@ -9,6 +9,7 @@ import io.barnabas.common.Quantities;
 import io.barnabas.common.ShellWord;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
+import io.barnabas.metadata.RetentionFreeze;
 import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
@@ -66,7 +67,13 @@ final class TopicRestore extends Report {
                     ? admin.describeTopics(List.of(name)).get(name).get()
                     : null;
             TargetTopic target = new TargetTopic(
-                    admin, topic, name, options.replicas(topic, cluster.nodes().size()), found, doubtful);
+                    admin,
+                    topic,
+                    point.runOfSettings(topic.name()),
+                    name,
+                    options.replicas(topic, cluster.nodes().size()),
+                    found,
+                    doubtful);
             targets.add(target);
             replicas.put(topic.name(), target.replicas);
             target.refused.forEach((key, reason) -> notes.add(name + " does not get " + key + "="
@@ -99,8 +106,7 @@ final class TopicRestore extends Report {
 
     private void chooseGroups() throws ExecutionException, InterruptedException {
         SortedSet<String> known = new TreeSet<>();
-        point.topics().forEach(topic -> topic.partitions()
-                .forEach(each -> known.addAll(each.groups().keySet())));
+        point.topics().forEach(topic -> known.addAll(topic.groups()));
         groups.addAll(options.allGroups ? known : options.groups);
         for (var group : new TreeMap<>(admin.describeConsumerGroups(groups)).entrySet()) {
             String id = group.getKey();
@@ -117,8 +123,8 @@ final class TopicRestore extends Report {
         }
         known.removeAll(groups);
         if (!groups.isEmpty()) {
-            notes.add("These groups continue where they were in the run above, and read all later records: "
-                    + some(List.copyOf(groups)) + ".");
+            notes.add("These groups get their saved offsets, and read all later records: " + some(List.copyOf(groups))
+                    + ".");
         }
         if (!known.isEmpty()) {
             notes.add("These groups get no offsets, so their auto.offset.reset decides where they begin: "
@@ -183,16 +189,20 @@ final class TopicRestore extends Report {
     void printEndOfFreeze() {
         out.println(
                 "Restored topics have a retention freeze: nothing is deleted or compacted, so THE DISKS FILL UP until you end it.");
+        String connection = "--bootstrap-server " + ShellWord.quote(options.bootstrapServer)
+                + (options.commandConfig == null ? "" : " --command-config " + ShellWord.quote(options.commandConfig));
+        out.println("With --execute, this command ends the freeze of all restored topics:");
+        out.println("  bin/kafka-backup.sh " + connection + " --from " + ShellWord.quote(store.url())
+                + options.storeOptions() + " --end-freeze");
         for (TargetTopic target : targets) {
+            if (RetentionFreeze.isIn(target.saved.settings())) {
+                // Its own retention is unknown, which the plan has said.
+                continue;
+            }
             out.println();
             out.println("Ending the freeze of " + target.name + " now would delete "
                     + target.loss(System.currentTimeMillis()) + ":");
-            out.println("  bin/kafka-configs.sh --bootstrap-server " + ShellWord.quote(options.bootstrapServer)
-                    + (options.commandConfig == null
-                            ? ""
-                            : " --command-config " + ShellWord.quote(options.commandConfig))
-                    + " "
-                    + target.endOfFreeze());
+            out.println("  bin/kafka-configs.sh " + connection + " " + target.endOfFreeze());
         }
     }
 }

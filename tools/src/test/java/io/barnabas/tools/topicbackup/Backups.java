@@ -31,6 +31,8 @@ final class Backups {
     Map<String, Long> erasures = Map.of();
     Map<String, Boolean> unselected = Map.of();
     Run.Cut cut;
+    Map<String, SavedPartition.Cut> partitionCuts = Map.of();
+    String topic = "orders";
     long tombstonesSafeUntilMs = Long.MAX_VALUE;
     long tombstoneLifeMs = -1;
     List<String> warnings;
@@ -59,7 +61,7 @@ final class Backups {
 
     SavedPartition copy(FakeLog log, SavedPartition previous) throws IOException, InterruptedException {
         var job = new PartitionCopy.Job(
-                new TopicPartition("orders", 0),
+                new TopicPartition(topic, 0),
                 log.start,
                 log.end,
                 groups,
@@ -98,7 +100,8 @@ final class Backups {
             List<SavedPartition> partitions = new ArrayList<>();
             for (FakeLog log : topics.get(name)) {
                 boolean isNew = before == null || before.partitions().size() <= partitions.size();
-                partitions.add(copy(log, isNew ? null : before.partitions().get(partitions.size())));
+                partitions.add(copy(log, isNew ? null : before.partitions().get(partitions.size()))
+                        .withCut(partitionCuts.get(name)));
             }
             SavedTopic topic = topic(name, Map.of(), partitions);
             List<Run.Accident> accidents = Optional.ofNullable(before)

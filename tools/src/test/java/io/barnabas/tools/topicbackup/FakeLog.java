@@ -25,7 +25,7 @@ import java.util.function.LongConsumer;
 
 /** A partition in memory that sends one batch for each fetch. The value of each record is its offset and its leader epoch, as "7@0". */
 final class FakeLog implements Leader {
-    private static final long PRODUCER = 5;
+    static final long PRODUCER = 5;
 
     final List<RecordBatch> batches = new ArrayList<>();
 

@@ -40,7 +40,7 @@ class RestorePointTest {
     @Test
     void shouldTakeTheEarlierRunWholeAndLaterRecordsUpToTheFirstLaterTimestamp() throws Exception {
         backups.groups = Map.of("readers", new SavedPartition.Commit(1, ""));
-        backups.run(100, log.write(10, 999));
+        backups.run(100, log.write(999, 10));
         backups.groups = Map.of("readers", new SavedPartition.Commit(6, ""));
         backups.run(200, log.write(110));
         backups.run(300, log.write(150, 151, 20));
@@ -50,6 +50,29 @@ class RestorePointTest {
         assertEquals(List.of("0@0", "1@0", "2@0", "3@0"), backups.values(cut));
         assertEquals(4, cut.end());
         assertEquals(1, cut.groups().get("readers").offset());
+        assertTrue(point(150).notes().toString().contains("TIMESTAMPS AFTER --until ARE RESTORED"));
+    }
+
+    @Test
+    void shouldNotTakeARunWholeWhoseClockWasBehind() throws Exception {
+        backups.groups = Map.of("readers", new SavedPartition.Commit(1, ""));
+        backups.run(1, log.write(110));
+        backups.groups = Map.of("readers", new SavedPartition.Commit(4, ""));
+        backups.run(2, log.write(140, 160, 170));
+        backups.run(3, log);
+
+        SavedPartition cut = orders(150).get(0);
+
+        assertEquals(List.of("0@0", "1@0"), backups.values(cut));
+        assertEquals(1, cut.groups().get("readers").offset());
+        assertTrue(point(150).notes().toString().contains("count as later runs: 2-0000abcd, 3-0000abcd"));
+    }
+
+    @Test
+    void shouldNotBlameTheClockOfARunForOneProducer() throws Exception {
+        backups.run(100, log.write(10, 999), new FakeLog().write(10), new FakeLog().write(10));
+
+        assertEquals(2, orders(150).get(0).records());
     }
 
     @Test

@@ -472,8 +472,8 @@ public final class BrokerProblems {
         DescribedProblem problem = problem(
                 ProblemKind.UNCONFIRMED_SETTINGS,
                 "These topics were restored, and have a retention freeze: nothing is deleted or compacted, so the disks"
-                        + " fill up. After kafka-backup.sh --restore, end it with the command that the restore has"
-                        + " printed. After a restore of ZooKeeper or of a whole cluster, see \"Confirm the settings\""
+                        + " fill up. After kafka-backup.sh --restore, end it with kafka-backup.sh --end-freeze."
+                        + " After a restore of ZooKeeper or of a whole cluster, see \"Confirm the settings\""
                         + " in docs/backup.md, and list the topics with:",
                 "bin/zookeeper-backup.sh --zookeeper ZOOKEEPER --confirm");
         List<TopicPartition> partitions = unconfirmedLogs();

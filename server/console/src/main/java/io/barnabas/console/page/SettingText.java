@@ -34,7 +34,8 @@ public final class SettingText {
         } catch (NumberFormatException e) {
             return value;
         }
-        if (number == RetentionFreeze.NO_LIMIT) {
+        // kafka-backup.sh adds a label to one limit of the freeze.
+        if (number >= RetentionFreeze.NO_LIMIT && number < Long.MAX_VALUE) {
             return UNCONFIRMED;
         } else if (number == INHERITED && name.startsWith("local.")) {
             return "as " + name.substring("local.".length());

@@ -1,5 +1,6 @@
 package io.barnabas.tests.streams;
 
+import io.barnabas.common.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,14 @@ final class Output<V> implements AutoCloseable {
             size++;
         }
         return size;
+    }
+
+    void readToEnd(Duration limit) {
+        Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment());
+        Await.until(topic + " is read up to " + ends, limit, () -> {
+            read();
+            return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
+        });
     }
 
     Map<String, List<V>> values() {

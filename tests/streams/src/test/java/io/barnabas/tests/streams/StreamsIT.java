@@ -128,7 +128,7 @@ class StreamsIT {
     }
 
     /** The releases that the build put into target/streams, the oldest first. */
-    private static List<String> releases() {
+    static List<String> releases() {
         try (Stream<Path> folders = Files.list(Installation.HOME.resolve("tests/streams/target/streams"))) {
             return folders.map(folder -> folder.getFileName().toString())
                     .sorted()
@@ -194,12 +194,12 @@ class StreamsIT {
         assertEquals(expected, output.read(), output::toString);
     }
 
-    private static long total(Map<String, Long> counts) {
+    static long total(Map<String, Long> counts) {
         return counts.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** What counting up to these comes to: 1, 2, 3, ... */
-    private static Map<String, List<Long>> oneByOne(Map<String, Long> counts) {
+    static Map<String, List<Long>> oneByOne(Map<String, Long> counts) {
         Map<String, List<Long>> steps = new TreeMap<>();
         counts.forEach((key, count) ->
                 steps.put(key, LongStream.rangeClosed(1, count).boxed().toList()));

@@ -153,6 +153,92 @@ class RestoreIT {
     }
 
     @Test
+    void shouldEndTheFreezeWithTheRetentionOfTheRestoredRun() {
+        // Given a newest run with a mistaken retention
+        clients.create("kept", 1, 2, Map.of("retention.ms", "3600000"));
+        clients.write(PLAIN, "kept", 10, 0);
+        expect(0, save("--topic kept"));
+        Map<String, String> original = clients.configs("kept");
+        clients.set("kept", Map.of("retention.ms", "1"));
+        expect(0, save("--topic kept"));
+        expect(0, backup.restore(clients.bootstrap, "--topic kept --as kept-1 --run 1"), "--end-freeze");
+        expect(0, backup.restore(clients.bootstrap, "--topic kept --as kept-2 --run 1"));
+        clients.set("kept-2", Map.of("retention.ms", "-1"));
+        expect(0, save("--topic kept-1"));
+        expect(0, backup.restore(clients.bootstrap, "--topic kept-1 --as kept-3"), "own retention is unknown");
+        String end = "--bootstrap-server " + clients.bootstrap + " --end-freeze --include kept.*";
+
+        // When, then
+        expect(2, backup.from(end), "kept-1: ALL RECORDS", "kept-2: nothing", "kept-3: Its own retention is unknown");
+        assertEquals("9000000000000000000", clients.configs("kept-1").get("retention.ms"));
+        expect(2, backup.from(end + " --execute"), "freeze of 2 topics");
+        Await.until("the settings are back", LIMIT, () -> original.equals(clients.configs("kept-1")));
+        Await.until("the freeze ends", LIMIT, () -> "0"
+                .equals(clients.configs("kept-2").get("min.compaction.lag.ms")));
+        assertEquals("-1", clients.configs("kept-2").get("retention.ms"));
+        assertEquals("9000000000000000000", clients.configs("kept-3").get("retention.ms"));
+    }
+
+    @Test
+    void shouldRepeatRecordsWhoseCopiesAnOpenTransactionHasHidden() {
+        // Given
+        clients.create("copier-in", 1, 2, Map.of());
+        clients.create("copier-out", 1, 2, Map.of());
+        clients.write(PLAIN, "copier-in", 20, 0);
+        clients.write(Outcome.COMMITTED, "copier-out", 5, 0);
+        clients.commit("copier-in", List.of(5L));
+        try (var open = clients.transaction(Map.of());
+                var copier = clients.producer(Map.of())) {
+            Clients.send(open, List.of(clients.record("copier-out", 0, "key", "open")));
+            expect(0, save("--include copier-.*"), "It has a cut");
+            Clients.send(copier, List.of(clients.record("copier-out", 0, "key", "hidden")));
+            clients.commit("copier-in", List.of(6L));
+            RunningProcess heldBack = save("--include copier-.*");
+            heldBack.awaitExit(LIMIT);
+            assertTrue(heldBack.said("It has no cut"), heldBack::transcript);
+            open.abortTransaction();
+        }
+        cluster.admin.delete(List.of("copier-in", "copier-out"));
+        Await.until(
+                "the topics are deleted",
+                LIMIT,
+                () -> cluster.zooKeeper.children("/admin/delete_topics").isEmpty()
+                        && clients.topics().stream().noneMatch(name -> name.startsWith("copier-")));
+
+        // When
+        String refusal = expect(1, backup.restore(clients.bootstrap, "--all-groups"), "Run 1-", "twice: billing");
+        String printed = refusal.lines()
+                .filter(line -> line.endsWith("--execute --all-groups --allow-inconsistent"))
+                .findFirst()
+                .orElseThrow();
+        new ExampleShell(work, Map.of("bin/", "")).succeed(printed);
+
+        // Then
+        assertEquals(5, clients.read("copier-out").get(0).records().size());
+        assertEquals(
+                5, clients.read("copier-in").get(0).groups().get(Clients.GROUP).offset());
+    }
+
+    @Test
+    void shouldRememberTheTopicsThatARunHasNotSelected() {
+        // Given
+        Stream.of("part-a", "part-b", "part-c").forEach(topic -> clients.create(topic, 1, 2, Map.of()));
+        expect(0, save("--include part-.*"));
+        clients.set("part-b", Map.of(KeyedCluster.ENCRYPTION, "true"));
+
+        // When
+        expect(0, save("--topic part-a"));
+
+        // Then
+        String plan = "--plan-cluster --plan plan --brokers 1";
+        expect(1, backup.from(plan), "would store them unencrypted: part-b");
+        expect(0, backup.from(plan + " --exclude part-b"), "from older runs", "part-c");
+        cluster.admin.delete(List.of("part-c"));
+        Await.until("the topic is deleted", LIMIT, () -> !clients.topics().contains("part-c"));
+        expect(3, save("--include part-[ac]"), "part-c was deleted");
+    }
+
+    @Test
     void shouldCopyAnEncryptedTopicInClearOnlyIfThatIsAllowed() throws IOException {
         // Given
         clients.create("public", 1, 2, Map.of());
