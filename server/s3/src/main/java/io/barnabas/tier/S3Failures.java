@@ -3,6 +3,8 @@ package io.barnabas.tier;
 import io.barnabas.storage.tier.StoreSettings;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -10,6 +12,8 @@ import software.amazon.awssdk.core.exception.SdkException;
 
 /** Explains failures of the SDK to the operator. It leaves out the text of a server's error, which may repeat a key or token. */
 final class S3Failures {
+    private static final Pattern KMS_ACTION = Pattern.compile("kms:(GenerateDataKey|Decrypt)");
+
     private S3Failures() {}
 
     /** @param permission the one that the failed request needs */
@@ -45,12 +49,22 @@ final class S3Failures {
                         + "). Renew AWS_SESSION_TOKEN, or use a role, whose tokens renew themselves.";
             case "RequestTimeTooSkewed" ->
                 "the clocks of this machine and of the store are too far apart. Synchronize both with NTP.";
-            case "AccessDenied", "HTTP 403" ->
-                "access is denied. Check that the broker has the right credentials, and allow them " + permission + ".";
+            case "InvalidObjectState" ->
+                "an object is in an archive storage class, from which it cannot be read. Restore the objects with"
+                        + " aws s3api restore-object, and remove the lifecycle rule that archives them.";
+            case "AccessDenied", "HTTP 403", "KMS.AccessDeniedException" ->
+                "access is denied. Check that the broker has the right credentials, and allow them "
+                        + lacking(error, permission) + ".";
             default ->
                 "the store responds with " + code
                         + ". If that lasts, check it, barnabas.tier.s3.endpoint and barnabas.tier.s3.path.style.";
         };
+    }
+
+    /** A bucket that encrypts with KMS needs permissions on its key, and only the text says that these are missing. */
+    private static String lacking(AwsErrorDetails error, String permission) {
+        Matcher kms = KMS_ACTION.matcher(String.valueOf(error.errorMessage()));
+        return kms.find() ? kms.group() + " on the bucket's KMS key" : permission;
     }
 
     private static String ofClient(SdkException failure) {

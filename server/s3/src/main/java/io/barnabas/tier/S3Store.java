@@ -1,9 +1,9 @@
 package io.barnabas.tier;
 
-import io.barnabas.storage.tier.BulkStream;
 import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.storage.tier.S3Provider;
 import io.barnabas.storage.tier.StoreSettings;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,6 +13,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -38,8 +39,11 @@ public final class S3Store implements ObjectStore {
     /** The service for {@code s3://} URLs. */
     public static final class Provider implements S3Provider {
         @Override
-        public ObjectStore open(StoreSettings settings) {
-            return new S3Store(settings, STALL_LIMIT);
+        public ObjectStore open(StoreSettings settings, boolean retriesLong) {
+            return new S3Store(
+                    settings,
+                    STALL_LIMIT,
+                    retriesLong ? new LongRetries(settings.location(), LongRetries.FIRST_PAUSE) : null);
         }
     }
 
@@ -48,10 +52,14 @@ public final class S3Store implements ObjectStore {
 
     private static final int RANGE_NOT_SATISFIABLE = 416;
 
+    /** The storage classes whose objects cannot be read. */
+    private static final Set<String> ARCHIVES = Set.of("GLACIER", "DEEP_ARCHIVE");
+
     private final StoreSettings settings;
     private final String bucket;
     private final String prefix;
     private final StallGuard http;
+    private final @Nullable LongRetries retries;
     private final DefaultCredentialsProvider credentials =
             DefaultCredentialsProvider.builder().build();
 
@@ -60,12 +68,14 @@ public final class S3Store implements ObjectStore {
 
     private volatile boolean hasKeptVersions;
 
-    S3Store(StoreSettings settings, Duration stallLimit) {
+    /** @param retries null for the few attempts of the SDK, which suit a broker because it repeats its work itself */
+    S3Store(StoreSettings settings, Duration stallLimit, @Nullable LongRetries retries) {
         String[] parts = settings.url().substring("s3://".length()).split("/", 2);
         this.settings = settings;
         this.bucket = parts[0];
         this.prefix = parts.length == 1 ? "" : parts[1] + "/";
         this.http = new StallGuard(stallLimit);
+        this.retries = retries;
     }
 
     private synchronized S3Client client() {
@@ -86,6 +96,9 @@ public final class S3Store implements ObjectStore {
             }
             if (!settings.region().isEmpty()) {
                 builder.region(Region.of(settings.region()));
+            }
+            if (retries != null) {
+                builder.overrideConfiguration(retries::configure);
             }
             client = builder.build();
         }
@@ -125,17 +138,24 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public InputStream get(String key, long position, long length) throws IOException {
-        String range = "bytes=" + position + "-" + (position + length - 1);
         try {
             return new Download(
-                    client().getObject(request ->
-                            request.bucket(bucket).key(prefix + key).range(range)),
-                    length);
+                    settings.url(), length, skipped -> range(key, position + skipped, position + length - 1), retries);
+        } catch (EOFException e) {
+            return InputStream.nullInputStream();
+        }
+    }
+
+    /** @throws EOFException if the object ends before the range */
+    private ResponseInputStream<GetObjectResponse> range(String key, long first, long last) throws IOException {
+        try {
+            return client().getObject(
+                            request -> request.bucket(bucket).key(prefix + key).range("bytes=" + first + "-" + last));
         } catch (NoSuchKeyException e) {
             throw new NoSuchFileException(key);
         } catch (SdkException e) {
             if (e instanceof S3Exception refusal && refusal.statusCode() == RANGE_NOT_SATISFIABLE) {
-                return InputStream.nullInputStream();
+                throw new EOFException(key + " has no byte at position " + first);
             }
             throw S3Failures.explain(e, settings, "s3:GetObject");
         }
@@ -173,7 +193,8 @@ public final class S3Store implements ObjectStore {
                     .forEach(object -> consumer.accept(new Entry(
                             object.key().substring(prefix.length()),
                             object.size(),
-                            object.lastModified().toEpochMilli())));
+                            object.lastModified().toEpochMilli(),
+                            ARCHIVES.contains(String.valueOf(object.storageClassAsString())))));
         } catch (SdkException e) {
             throw S3Failures.explain(e, settings, "s3:ListBucket");
         }
@@ -211,42 +232,6 @@ public final class S3Store implements ObjectStore {
         @Override
         public void close() throws IOException {
             current.close();
-        }
-    }
-
-    private final class Download extends BulkStream {
-        private final ResponseInputStream<GetObjectResponse> in;
-        private long remaining;
-        private boolean hasEnded;
-
-        Download(ResponseInputStream<GetObjectResponse> in, long length) {
-            this.in = in;
-            this.remaining = length;
-        }
-
-        @Override
-        protected int readSome(byte[] target, int offset, int length) throws IOException {
-            if (remaining == 0 || hasEnded) {
-                return -1;
-            }
-            try {
-                int read = in.read(target, offset, (int) Math.min(length, remaining));
-                remaining -= Math.max(read, 0);
-                hasEnded = read < 0 || (remaining == 0 && in.read() < 0);
-                return read;
-            } catch (IOException | SdkException e) {
-                throw new IOException("A download from " + settings.url() + " has ended early: " + e.getMessage(), e);
-            }
-        }
-
-        /** The SDK's close would download the rest to keep the connection, and Apache's broker always asks for a whole segment. */
-        @Override
-        public void close() throws IOException {
-            if (hasEnded) {
-                in.close();
-            } else {
-                in.abort();
-            }
         }
     }
 }

@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -99,6 +100,7 @@ class S3StoreTest {
         "400, ExpiredToken, Renew AWS_SESSION_TOKEN",
         "403, RequestTimeTooSkewed, Synchronize both with NTP",
         "403, AccessDenied, allow them s3:ListBucket",
+        "403, InvalidObjectState, in an archive storage class",
         "400, Unheard, responds with Unheard"
     })
     void shouldNameCauseAndCureButNoSecret(int status, String code, String expected) {
@@ -108,6 +110,58 @@ class S3StoreTest {
             assertTrue(failure.getMessage().contains(expected), failure.getMessage());
             assertFalse(failure.getMessage().contains("swordfish"));
             assertNull(failure.getCause());
+        }
+    }
+
+    @Test
+    void shouldNameAMissingPermissionOnTheKmsKey() {
+        String error = "<Error><Code>AccessDenied</Code><Message>User: swordfish is not authorized to perform:"
+                + " kms:GenerateDataKey on resource: swordfish</Message></Error>";
+        try (ObjectStore store = serve(LONG_TIMEOUT, request -> respond(request, 403, error))) {
+            String message = assertThrows(IOException.class, () -> store.put("key", 1, () -> zeros(1)))
+                    .getMessage();
+
+            assertTrue(message.endsWith("allow them kms:GenerateDataKey on the bucket's KMS key."), message);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STANDARD, false", "GLACIER_IR, false", "GLACIER, true", "DEEP_ARCHIVE, true"})
+    void shouldListWhetherAnObjectIsArchived(String storageClass, boolean isArchived) throws IOException {
+        String listing = "<ListBucketResult><Contents><Key>prefix/a/b</Key><Size>3</Size>"
+                + "<LastModified>1970-01-01T00:00:01Z</LastModified><StorageClass>" + storageClass
+                + "</StorageClass></Contents></ListBucketResult>";
+        List<ObjectStore.Entry> entries = new ArrayList<>();
+        try (ObjectStore store = serve(LONG_TIMEOUT, request -> respond(request, 200, listing))) {
+            store.list("a/", entries::add);
+        }
+
+        assertEquals(List.of(new ObjectStore.Entry("a/b", 3, 1_000, isArchived)), entries);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, SlowDown, 45", "500, InternalError, 45", "403, AccessDenied, 1"})
+    void shouldRetryLongOnlyWhatMayPass(int status, String code, int attempts) {
+        try (ObjectStore store = serveWithLongRetries(request -> refuse(request, status, code))) {
+            assertThrows(IOException.class, () -> store.put("key", 1, () -> zeros(1)));
+        }
+
+        assertEquals(attempts, requests.size());
+    }
+
+    @Test
+    void shouldContinueADownloadThatBreaks() throws IOException {
+        String object = "abcdefgh";
+        try (ObjectStore store = serveWithLongRetries(request -> {
+                    int first = request.getRequestHeaders().getFirst("Range").charAt("bytes=".length()) - '0';
+                    request.sendResponseHeaders(206, object.length() - first);
+                    request.getResponseBody()
+                            .write(object.substring(first, first + 2).getBytes(UTF_8));
+                    request.getResponseBody().flush();
+                    request.close();
+                });
+                InputStream in = store.get("key", 2, 100)) {
+            assertEquals("cdefgh", new String(in.readAllBytes(), UTF_8));
         }
     }
 
@@ -248,8 +302,17 @@ class S3StoreTest {
         return open(endpoint, stallLimit);
     }
 
+    private ObjectStore serveWithLongRetries(HttpHandler handler) {
+        serve(LONG_TIMEOUT, handler).close();
+        return new S3Store(settings(endpoint), LONG_TIMEOUT, new LongRetries("bucket", Duration.ofMillis(1)));
+    }
+
     private static ObjectStore open(String endpoint, Duration stallLimit) {
-        return new S3Store(new StoreSettings("s3://bucket/prefix", endpoint, "eu-west-1", true), stallLimit);
+        return new S3Store(settings(endpoint), stallLimit, null);
+    }
+
+    private static StoreSettings settings(String endpoint) {
+        return new StoreSettings("s3://bucket/prefix", endpoint, "eu-west-1", true);
     }
 
     private void accept(HttpExchange request) throws IOException {

@@ -75,22 +75,22 @@ public final class BuiltInStore implements RemoteStore, Closeable {
     /**
      * Opens the folder or bucket at the URL of the settings, without a request to it.
      *
-     * @param isPrivate whether only their owner may read the new files of a folder
+     * @param isBackup if true, only their owner may read the new files of a folder, and S3 is retried for minutes
      * @throws IOException if the component for S3 is not installed
      */
-    public static ObjectStore openObjects(StoreSettings settings, boolean isPrivate) throws IOException {
+    public static ObjectStore openObjects(StoreSettings settings, boolean isBackup) throws IOException {
         Optional<Path> folder = settings.folder();
-        return folder.isPresent() ? new FolderStore(folder.get(), isPrivate) : openS3(settings);
+        return folder.isPresent() ? new FolderStore(folder.get(), isBackup) : openS3(settings, isBackup);
     }
 
-    private static ObjectStore openS3(StoreSettings settings) throws IOException {
+    private static ObjectStore openS3(StoreSettings settings, boolean retriesLong) throws IOException {
         String missing = settings.url()
                 + " needs the AWS SDK, which is not on the class path. Install it with: bin/install-component.sh s3";
         try {
             return ServiceLoader.load(S3Provider.class, S3Provider.class.getClassLoader())
                     .findFirst()
                     .orElseThrow(() -> new IOException(missing))
-                    .open(settings);
+                    .open(settings, retriesLong);
         } catch (NoClassDefFoundError e) {
             throw new IOException(missing, e);
         }

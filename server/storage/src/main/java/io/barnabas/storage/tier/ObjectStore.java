@@ -19,8 +19,16 @@ public interface ObjectStore extends Closeable {
         InputStream open() throws IOException;
     }
 
-    /** An object in a listing. */
-    record Entry(String key, long sizeBytes, long modifiedMs) {}
+    /**
+     * An object in a listing.
+     *
+     * @param isArchived whether it is in a storage class from which it cannot be read
+     */
+    record Entry(String key, long sizeBytes, long modifiedMs, boolean isArchived) {
+        public Entry(String key, long sizeBytes, long modifiedMs) {
+            this(key, sizeBytes, modifiedMs, false);
+        }
+    }
 
     /** Writes an object durably. Readers see all of it or nothing. Fails if the content has another size. */
     void put(String key, long sizeBytes, Content content) throws IOException;
