@@ -49,6 +49,19 @@
       <version>${aws-sdk.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Tests let STS refuse a role. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <version>${aws-sdk.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The interface of the plugin, and its types. Apache's broker has them. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -2,6 +2,7 @@ package io.barnabas.tier;
 
 import io.barnabas.storage.tier.StoreSettings;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +14,15 @@ import software.amazon.awssdk.core.exception.SdkException;
 /** Explains failures of the SDK to the operator. It leaves out the text of a server's error, which may repeat a key or token. */
 final class S3Failures {
     private static final Pattern KMS_ACTION = Pattern.compile("kms:(GenerateDataKey|Decrypt)");
+
+    /** The SDK keeps only the message of each source of credentials that has failed, and joins them in one text. */
+    private static final Pattern SOURCE = Pattern.compile(
+            "(WebIdentityTokenFile|Profile)CredentialsProvider\\(.*?\\): (.*?)(?=, \\w+CredentialsProvider\\()",
+            Pattern.DOTALL);
+
+    private static final List<String> NOT_CONFIGURED =
+            List.of("Either the environment variable", "Profile file contained no credentials");
+    private static final Pattern REFUSAL = Pattern.compile("\\(Service: (\\w+), Status Code: (\\d+)");
 
     private S3Failures() {}
 
@@ -67,11 +77,36 @@ final class S3Failures {
         return kms.find() ? kms.group() + " on the bucket's KMS key" : permission;
     }
 
+    private static String ofCredentials(String source, String reason) {
+        Matcher refusal = REFUSAL.matcher(reason);
+        if (refusal.find()) {
+            String status = " (HTTP " + refusal.group(2) + "). ";
+            return refusal.group(1).equals("Sts")
+                    ? "STS has refused the role" + status
+                            + "Check the role's ARN and trust policy, and the token or keys that assume it."
+                    : "IAM Identity Center has refused the profile" + status
+                            + "Run aws sso login, and check its account and role.";
+        }
+        String shown = " (" + reason.replaceFirst("\\.$", "") + "). ";
+        return source.equals("Profile")
+                ? "the AWS profile gives no credentials" + shown
+                        + "Correct it, or run aws sso login if it uses IAM Identity Center."
+                : "the web identity gives no credentials" + shown
+                        + "Check AWS_WEB_IDENTITY_TOKEN_FILE, and that STS can be reached.";
+    }
+
     private static String ofClient(SdkException failure) {
         // These two have no class of their own.
         String message = String.valueOf(failure.getMessage());
         if (message.startsWith("Unable to load credentials")) {
-            return "there are no credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give the machine a role.";
+            // The text first lists the sources without their messages.
+            return SOURCE.matcher(message.substring(message.indexOf(" : [") + 1))
+                    .results()
+                    .filter(source -> NOT_CONFIGURED.stream().noneMatch(source.group(2)::startsWith))
+                    .map(source -> ofCredentials(source.group(1), source.group(2)))
+                    .findFirst()
+                    .orElse(
+                            "there are no credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give the machine a role.");
         }
         if (message.startsWith("Unable to load region")) {
             return "the region is unknown. Set barnabas.tier.s3.region.";

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -20,12 +21,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -38,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -110,6 +115,68 @@ class S3StoreTest {
             assertTrue(failure.getMessage().contains(expected), failure.getMessage());
             assertFalse(failure.getMessage().contains("swordfish"));
             assertNull(failure.getCause());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "role, , STS has refused the role (HTTP 403)",
+        "none, config, STS has refused the role (HTTP 403)",
+        "none, missing, the web identity gives no credentials (java.nio.file.NoSuchFileException",
+        "orphan, , the AWS profile gives no credentials",
+        "none, , there are no credentials"
+    })
+    void shouldNameTheSourceOfCredentialsThatFails(
+            String profile, String tokenFile, String expected, @TempDir Path folder) throws IOException {
+        // Given
+        assumeTrue(
+                System.getenv().keySet().stream()
+                        .noneMatch(name -> name.matches("AWS_(ACCESS|WEB|CONTAINER|ENDPOINT).*")),
+                "the environment has settings that the SDK would prefer");
+        Path config = Files.writeString(
+                folder.resolve("config"),
+                """
+                [profile keys]
+                aws_access_key_id=swordfish
+                aws_secret_access_key=swordfish
+                [profile role]
+                role_arn=arn:aws:iam::123456789012:role/backup
+                source_profile=keys
+                [profile orphan]
+                role_arn=arn:aws:iam::123456789012:role/backup
+                source_profile=deleted
+                """);
+        Properties before = (Properties) System.getProperties().clone();
+        clearCredentials();
+        System.getProperties()
+                .putAll(Map.of(
+                        "aws.disableEc2Metadata",
+                        "true",
+                        "aws.endpointUrl",
+                        endpoint,
+                        "aws.region",
+                        "eu-west-1",
+                        "aws.configFile",
+                        config.toString(),
+                        "aws.sharedCredentialsFile",
+                        folder.resolve("missing").toString(),
+                        "aws.roleArn",
+                        "arn:aws:iam::123456789012:role/backup",
+                        "aws.profile",
+                        profile));
+        if (tokenFile != null) {
+            System.setProperty(
+                    "aws.webIdentityTokenFile", folder.resolve(tokenFile).toString());
+        }
+        try (ObjectStore store = serve(LONG_TIMEOUT, request -> refuse(request, 403, "AccessDenied"))) {
+            // When
+            String message = assertThrows(IOException.class, () -> store.list("a/", entry -> {}))
+                    .getMessage();
+
+            // Then
+            assertTrue(message.contains(expected) && !message.contains("swordfish"), message);
+        } finally {
+            System.setProperties(before);
         }
     }
 
