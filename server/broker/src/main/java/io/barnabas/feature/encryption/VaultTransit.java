@@ -138,7 +138,7 @@ final class VaultTransit implements MasterKey {
             errors = " (" + text.substring(0, Math.min(text.length(), MAX_ERROR_CHARS)) + ")";
         }
         throw new IOException("Vault at " + config.url() + " answers " + path + " with the status " + response.status()
-                + errors + ". " + advice(response.status(), path));
+                + errors + ". " + advice(response.status(), path, errors));
     }
 
     private RestClient.Response send(String path, String token, byte[] body) throws IOException {
@@ -165,7 +165,11 @@ final class VaultTransit implements MasterKey {
         }
     }
 
-    private String advice(int status, String path) {
+    private String advice(int status, String path, String errors) {
+        if (errors.contains("minimum encryption key version")) {
+            return "This broker still uses a version below the transit key's min_encryption_version."
+                    + " Run kafka-encryption.sh --rotate, which switches it to the newest.";
+        }
         return switch (status) {
             case HttpURLConnection.HTTP_BAD_REQUEST ->
                 "Check that this transit key exists, and that its min_decryption_version allows this version.";

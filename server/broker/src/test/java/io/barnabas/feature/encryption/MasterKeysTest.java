@@ -166,6 +166,7 @@ class MasterKeysTest {
             503 | {"errors":["Vault is sealed"]}          | 503 (Vault is sealed). Check that it is unsealed
             403 | {"errors":["denied:\\n\\t* TOKEN KEY"]} | (denied: * [hidden] [hidden]). Check that the token
             400 | {"errors":["encryption key not found"]} | Check that this transit key exists
+            400 | {"errors":["version for encryption is less than the minimum encryption key version"]} | --rotate
             404 | {"errors":[]}                           | 404. Check barnabas.encryption.vault.mount
             307 | <html>TOKEN KEY                         | leads to the active server
             200 | {"data":KEY                             | has no valid ciphertext

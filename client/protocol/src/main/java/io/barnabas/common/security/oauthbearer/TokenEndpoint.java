@@ -3,6 +3,7 @@ package io.barnabas.common.security.oauthbearer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.config.Password;
 import io.barnabas.common.config.UrlSecrets;
 import io.barnabas.common.rest.RestClient;
 import io.barnabas.common.security.sasl.LoginUnavailableException;
@@ -10,10 +11,14 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.URL;
+import java.net.URLEncoder;
 import java.security.cert.CertificateException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Requests tokens from an OAuth 2 server with the credentials of the client (RFC 6749, section 4.4). */
@@ -29,6 +34,7 @@ final class TokenEndpoint implements TokenSource {
     record Limits(int connectMs, int readMs, long firstBackoffMs, long retriesMs) {}
 
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
+    private static final int MAX_REASON_CHARS = 300;
     private static final int MAX_DOUBLINGS = 10;
     private static final int HTTP_TOO_MANY_REQUESTS = 429;
     /** The statuses with which providers refuse a client's credentials (RFC 6749, section 5.2). */
@@ -40,6 +46,7 @@ final class TokenEndpoint implements TokenSource {
     private final URL url;
     private final String shownUrl;
     private final String authorization;
+    private final String clientSecret;
     private final String body;
     private final RestClient client;
     private final Limits limits;
@@ -50,13 +57,16 @@ final class TokenEndpoint implements TokenSource {
      * Creates the client of one token endpoint.
      *
      * @param authorization the value of the header with the client's credentials
+     * @param clientSecret the secret in that header, which no message may show
      * @param body the request in the format of a form
      * @param sockets null for the JDK's trusted certificates
      */
-    TokenEndpoint(URL url, String authorization, String body, SSLSocketFactory sockets, Limits limits) {
+    TokenEndpoint(
+            URL url, String authorization, String clientSecret, String body, SSLSocketFactory sockets, Limits limits) {
         this.url = url;
         this.shownUrl = UrlSecrets.hide(url.toString());
         this.authorization = authorization;
+        this.clientSecret = clientSecret;
         this.body = body;
         this.client = new RestClient(
                 sockets, true, new RestClient.Limits(limits.connectMs(), limits.readMs(), MAX_RESPONSE_BYTES));
@@ -109,7 +119,7 @@ final class TokenEndpoint implements TokenSource {
         RestClient.Response response = client.send("POST", url, authorization, HEADERS, body.getBytes(UTF_8));
         int status = response.status();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
-            String problem = " answers with the HTTP status " + status;
+            String problem = " answers with the HTTP status " + status + reasonIn(response.body());
             if (status >= HttpURLConnection.HTTP_INTERNAL_ERROR || status == HTTP_TOO_MANY_REQUESTS) {
                 throw new IOException("it" + problem);
             }
@@ -117,6 +127,29 @@ final class TokenEndpoint implements TokenSource {
             throw REFUSALS.contains(status) && !isPage ? new RefusedException(shownUrl + problem) : unexpected(problem);
         }
         return token(response.body());
+    }
+
+    /** Returns the provider's error and its description (RFC 6749, section 5.2) in parentheses, or nothing. */
+    private String reasonIn(byte[] answer) {
+        Map<String, Object> fields;
+        try {
+            fields = Json.object(answer, "The answer");
+        } catch (IllegalArgumentException e) {
+            return "";
+        }
+        String reason = Stream.of(fields.get("error"), fields.get("error_description"))
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .collect(Collectors.joining(": "));
+        // A provider may repeat the request, and a line break would forge a line of the log.
+        for (String secret : List.of(
+                authorization.substring(authorization.indexOf(' ') + 1),
+                URLEncoder.encode(clientSecret, UTF_8),
+                clientSecret)) {
+            reason = secret.isEmpty() ? reason : reason.replace(secret, Password.HIDDEN);
+        }
+        reason = reason.replaceAll("[^!-~]+", " ").strip();
+        return reason.isEmpty() ? "" : " (" + reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)) + ")";
     }
 
     private String token(byte[] answer) throws IOException {

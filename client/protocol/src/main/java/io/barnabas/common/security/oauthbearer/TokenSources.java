@@ -57,6 +57,7 @@ final class TokenSources {
                 return new TokenEndpoint(
                         url,
                         authorization(entry, settings),
+                        entry.required("clientSecret"),
                         body(entry),
                         IdentityProvider.sockets(entry),
                         limits(settings));

@@ -157,6 +157,17 @@ class OAuthBearerLoginTest {
     }
 
     @Test
+    void shouldShowTheProvidersReasonButNoSecret() throws IOException {
+        OAuthBearerLogin login = OAuthBearerLogin.of(credentials(), settings(provider()));
+        responses.add("400 {\"error\":\"invalid_client\",\"error_description\":\"s3cret has\\nexpired\"}");
+
+        String message =
+                assertThrows(SaslException.class, () -> login.newClient("h")).getMessage();
+
+        assertTrue(message.contains("HTTP status 400 (invalid_client: [hidden] has expired)"), message);
+    }
+
+    @Test
     void shouldReadTheFileAgainForANewToken() throws IOException {
         // Given
         Path file = folder.resolve("token");
@@ -226,7 +237,7 @@ class OAuthBearerLoginTest {
     @Test
     void shouldLetClientsRetryAfterAMaintenancePageOnlyIfTheUrlHasWorked() throws IOException {
         TokenEndpoint endpoint = new TokenEndpoint(
-                URI.create(provider()).toURL(), null, "", null, new TokenEndpoint.Limits(60_000, 60_000, 1, 0));
+                URI.create(provider()).toURL(), "", "", "", null, new TokenEndpoint.Limits(60_000, 60_000, 1, 0));
         responses.addAll(
                 List.of("404 {}", "200 {\"access_token\":\"t\"}", "404 {}", "200 <html>", "403 <html>", "401 {}"));
 
