@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 
 /**
  * Calls that go to the leader of each partition. Each call finds the leader and then sends the request. It repeats both steps if
- * the leader has moved.
+ * the leader has moved, or its connection is lost.
  */
 final class PartitionCalls {
     /** The result for one partition. */
@@ -288,29 +288,31 @@ final class PartitionCalls {
             Futures<TopicPartition, V> futures,
             long deadlineMs) {
         return new AdminCall(
-                inquiry.name(),
-                new Target.Broker(leader),
-                new RequestSpec(
-                        inquiry.api(),
-                        version -> inquiry.request().apply(partitions),
-                        inquiry.response(),
-                        inquiry.versions()),
-                response -> {
-                    List<TopicPartition> moved = new ArrayList<>();
-                    for (Result<V> result : inquiry.reading().apply(response)) {
-                        if (result.error() == Errors.NONE) {
-                            futures.complete(result.partition(), result.value());
-                        } else if (result.error().retriable()) {
-                            moved.add(result.partition());
-                        } else {
-                            futures.fail(result.partition(), result.error().exception());
-                        }
-                    }
-                    if (!moved.isEmpty()) {
-                        findLeaders(moved, inquiry, futures, deadlineMs);
-                    }
-                },
-                failure -> failAll(partitions, futures, failure));
+                        inquiry.name(),
+                        new Target.Broker(leader),
+                        new RequestSpec(
+                                inquiry.api(),
+                                version -> inquiry.request().apply(partitions),
+                                inquiry.response(),
+                                inquiry.versions()),
+                        response -> {
+                            List<TopicPartition> moved = new ArrayList<>();
+                            for (Result<V> result : inquiry.reading().apply(response)) {
+                                if (result.error() == Errors.NONE) {
+                                    futures.complete(result.partition(), result.value());
+                                } else if (result.error().retriable()) {
+                                    moved.add(result.partition());
+                                } else {
+                                    futures.fail(
+                                            result.partition(), result.error().exception());
+                                }
+                            }
+                            if (!moved.isEmpty()) {
+                                findLeaders(moved, inquiry, futures, deadlineMs);
+                            }
+                        },
+                        failure -> failAll(partitions, futures, failure))
+                .setLostHandler(failure -> findLeaders(partitions, inquiry, futures, deadlineMs));
     }
 
     private static <V> void failAll(

@@ -208,19 +208,22 @@ class AdminTest {
         }
     }
 
+    private static ListOffsetsResponseData offset42(Errors error) {
+        return new ListOffsetsResponseData()
+                .setTopics(List.of(new ListOffsetsTopicResponse()
+                        .setName("orders")
+                        .setPartitions(List.of(new ListOffsetsPartitionResponse()
+                                .setPartitionIndex(0)
+                                .setErrorCode(error.code())
+                                .setOffset(42)))));
+    }
+
     @Test
     void shouldFindOffsetsAgainAfterALeaderHasMoved() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
-        broker.serve(ApiKeys.LIST_OFFSETS, request -> {
-            Errors error = attempts.incrementAndGet() == 1 ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE;
-            return new ListOffsetsResponseData()
-                    .setTopics(List.of(new ListOffsetsTopicResponse()
-                            .setName("orders")
-                            .setPartitions(List.of(new ListOffsetsPartitionResponse()
-                                    .setPartitionIndex(0)
-                                    .setErrorCode(error.code())
-                                    .setOffset(42)))));
-        });
+        broker.serve(
+                ApiKeys.LIST_OFFSETS,
+                request -> offset42(attempts.incrementAndGet() == 1 ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE));
         TopicPartition partition = new TopicPartition("orders", 0);
         try (Admin admin = connect()) {
             assertEquals(
@@ -228,6 +231,26 @@ class AdminTest {
                     admin.listOffsets(Map.of(partition, OffsetSpec.LATEST))
                             .get(partition)
                             .get()
+                            .offset());
+        }
+    }
+
+    @Test
+    void shouldAskTheNewLeaderForOffsetsWhenTheOldOneHasLostTheConnection() throws Exception {
+        TopicPartition partition = new TopicPartition("orders", 0);
+        try (FakeBroker successor = new FakeBroker(broker);
+                Admin admin = connect()) {
+            successor.serve(ApiKeys.LIST_OFFSETS, request -> offset42(Errors.NONE));
+            broker.serve(ApiKeys.LIST_OFFSETS, request -> {
+                successor.lead();
+                return null;
+            });
+
+            assertEquals(
+                    42,
+                    admin.listOffsets(Map.of(partition, OffsetSpec.LATEST))
+                            .get(partition)
+                            .get(20, TimeUnit.SECONDS)
                             .offset());
         }
     }
