@@ -1,5 +1,7 @@
 package io.barnabas.tools.topicbackup;
 
+import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
@@ -14,6 +16,9 @@ import java.util.stream.Collectors;
 
 /** The earlier runs that a run of {@code --backup} continues. A topic's base is the last run that has it. */
 final class BackupBases {
+    /** Each run that fails leaves a marker, and looking for a checkpoint of each would take longer and longer. */
+    private static final int MAX_INTERRUPTED_RUNS = 50;
+
     private final TopicBackupOptions options;
     private final BackupStore store;
     private final BackupReport report;
@@ -22,7 +27,13 @@ final class BackupBases {
     /** The state of each topic in its base, unless that run's index is damaged. */
     private final Map<String, SavedTopic> previous = new HashMap<>();
 
+    /** What an interrupted run has copied since the bases. */
+    private final Map<TopicPartition, Checkpoint.Entry> interrupted = new HashMap<>();
+
     private CurrentRuns current;
+
+    /** An unfinished run, and the key of its newest checkpoint. */
+    private record Resumed(String run, String key) {}
 
     BackupBases(TopicBackupOptions options, BackupStore store, BackupReport report) {
         this.options = options;
@@ -49,6 +60,40 @@ final class BackupBases {
         return previous.get(topic);
     }
 
+    /** Returns an interrupted run's copy of a partition, or null if none fits the topic as it is now. */
+    Checkpoint.Entry interrupted(TopicPartition partition, Checkpoint.Origin now) {
+        Checkpoint.Entry entry = interrupted.get(partition);
+        return entry != null && entry.origin().equals(now) ? entry : null;
+    }
+
+    boolean isAfterBase(String run, String topic) {
+        return !bases.containsKey(topic)
+                || Run.sequence(run) > Run.sequence(bases.get(topic).id());
+    }
+
+    /** Returns the end of a topic's last erasure, or 0. The base counts too, because the cluster forgets old ones. */
+    long erasedMs(String topic, Source.Erasures erasures) {
+        return Math.max(
+                erasures.endedMs().getOrDefault(topic, 0L),
+                bases.containsKey(topic) ? bases.get(topic).topics().get(topic).erasedMs() : 0);
+    }
+
+    /** Returns the groups' offsets in the bases of these topics, unless a topic was created again since. */
+    Map<TopicPartition, Map<String, SavedPartition.Commit>> groupOffsets(Map<String, TopicDescription> topics) {
+        Map<TopicPartition, Map<String, SavedPartition.Commit>> offsets = new HashMap<>();
+        previous.forEach((name, topic) -> {
+            if (topics.containsKey(name)
+                    && topics.get(name).topicId().toString().equals(topic.id())) {
+                for (int index = 0; index < topic.partitions().size(); index++) {
+                    offsets.put(
+                            new TopicPartition(name, index),
+                            topic.partitions().get(index).groups());
+                }
+            }
+        });
+        return offsets;
+    }
+
     /** Chooses the runs to continue, and announces this run. Returns its id. */
     String begin(String clusterId, Set<String> names) throws IOException {
         current = CurrentRuns.read(store, damage -> report.warnings.add(damage.getMessage()));
@@ -56,6 +101,11 @@ final class BackupBases {
         runs.forEach(run -> throwIfOtherCluster(run.clusterId(), clusterId));
         if (names.isEmpty() && options.selection().hasChoice()) {
             throw new TerseException("No topic matches the selection.", "--include must match the whole name.");
+        }
+        if (names.isEmpty()) {
+            throw new TerseException(
+                    "There is no topic to save, or this user may see none. So there is no new run.",
+                    "a backup needs the permissions Read and DescribeConfigs on the topics.");
         }
         for (String started : current.unfinished()) {
             try {
@@ -67,7 +117,9 @@ final class BackupBases {
         String id = current.nextSequence() + "-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
         names.forEach(name -> Run.lastWith(name, runs).ifPresent(run -> bases.put(name, run)));
         Set<String> baseIds = bases.values().stream().map(Run::id).collect(Collectors.toSet());
-        store.begin(id, new BackupStore.Marker(clusterId, baseIds, current.ids()));
+        Resumed resumed = findCheckpoint(names);
+        store.begin(
+                id, new BackupStore.Marker(clusterId, baseIds, current.ids(), resumed == null ? null : resumed.key));
         // Pruning deletes or changes a run's summary before it reads the markers. So it has seen this marker, or the
         // base is different now.
         if (!store.runs(baseIds, damage -> {}).containsAll(bases.values())) {
@@ -86,7 +138,47 @@ final class BackupBases {
             }
         }
         findMissingObjects();
+        if (resumed != null) {
+            readCheckpoint(resumed);
+        }
         return id;
+    }
+
+    /** Returns the newest checkpoint that is newer than the base of any of these topics, or null. */
+    private Resumed findCheckpoint(Set<String> names) throws IOException {
+        List<String> candidates = current.unfinished().descendingSet().stream()
+                .limit(MAX_INTERRUPTED_RUNS)
+                .takeWhile(run -> names.stream().anyMatch(name -> isAfterBase(run, name)))
+                .toList();
+        for (String run : candidates) {
+            String key = store.lastCheckpoint(run);
+            if (key != null) {
+                return new Resumed(run, key);
+            }
+        }
+        return null;
+    }
+
+    private void readCheckpoint(Resumed resumed) throws IOException {
+        // Pruning deletes a run's checkpoints only if it has a summary or no marker, and reads the markers once more
+        // before that. So if the run is still unfinished now, pruning will see this run's marker.
+        if (store.finished().contains(resumed.run) || !store.started().containsKey(resumed.run)) {
+            return;
+        }
+        Checkpoint checkpoint;
+        try {
+            checkpoint = store.checkpoint(resumed.key);
+        } catch (UnusableException e) {
+            // The cluster still has these records.
+            return;
+        }
+        Map<String, ObjectStore.Entry> present = store.listAround(checkpoint.chunks());
+        for (Checkpoint.Entry entry : checkpoint.partitions()) {
+            if (isAfterBase(resumed.run, entry.topic())
+                    && defectOf(entry.progress().chunks(), present) == null) {
+                interrupted.put(entry.name(), entry);
+            }
+        }
     }
 
     private void throwIfOtherCluster(String savedId, String clusterId) {
@@ -98,20 +190,30 @@ final class BackupBases {
         }
     }
 
-    /** Keeps this run from referring to objects that are damaged, or that somebody has deleted, as a bucket's lifecycle rule would. */
+    /** Keeps this run from referring to objects that are damaged, or that a lifecycle rule has deleted or archived. */
     private void findMissingObjects() throws IOException {
         Map<String, ObjectStore.Entry> present = store.listAround(previous.values().stream()
                 .flatMap(topic -> topic.chunks().stream())
                 .toList());
         for (SavedTopic topic : previous.values()) {
-            for (Chunk chunk : topic.chunks()) {
-                if (Damage.isKnown(store, chunk, present)) {
-                    report.warnings.add("Objects with older records of " + topic.name()
-                            + " are missing in the store, or are damaged.");
-                    report.fullCopies.put(topic.name(), "objects are missing or damaged");
-                    break;
-                }
+            String defect = defectOf(topic.chunks(), present);
+            if (defect != null) {
+                report.warnings.add("Objects with older records of " + topic.name() + " are " + defect + ".");
+                report.fullCopies.put(topic.name(), "objects are missing, damaged or archived");
             }
         }
+    }
+
+    /** Returns why a restore could not read these chunks, or null. */
+    private String defectOf(List<Chunk> chunks, Map<String, ObjectStore.Entry> present) throws IOException {
+        for (Chunk chunk : chunks) {
+            if (present.containsKey(chunk.key()) && present.get(chunk.key()).isArchived()) {
+                return "in an archive storage class, so older runs cannot be restored. Remove that lifecycle rule";
+            }
+            if (Damage.isKnown(store, chunk, present)) {
+                return "missing in the store, or are damaged";
+            }
+        }
+        return null;
     }
 }

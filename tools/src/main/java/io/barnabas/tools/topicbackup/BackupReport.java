@@ -2,6 +2,7 @@ package io.barnabas.tools.topicbackup;
 
 import io.barnabas.cli.BaseCommand;
 import io.barnabas.common.Quantities;
+import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.RetentionFreeze;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
@@ -10,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Collects what a run of {@code --backup} finds, prints it, and derives the exit code. */
 final class BackupReport extends Report {
-    /** The exit code if the run lacks some topics or groups. */
+    /** The exit code if the run lacks some topics, records or groups. */
     static final int INCOMPLETE = 2;
 
     /** The exit code if the run is complete, but the cluster has lost records or a topic. */
@@ -27,6 +30,12 @@ final class BackupReport extends Report {
     /** The topics that are copied from their start, each with the reason. */
     final SortedMap<String, String> fullCopies = new TreeMap<>();
 
+    /** The partitions whose copy ends at an open transaction. Thread-safe. */
+    final SortedMap<TopicPartition, OpenTransaction> transactions = new ConcurrentSkipListMap<>();
+
+    /** The interrupted runs whose objects this run uses. */
+    final SortedSet<String> resumedRuns = new TreeSet<>(Run.ORDER);
+
     final List<String> warnings = new ArrayList<>();
     final List<String> groupFailures = new ArrayList<>();
 
@@ -34,8 +43,18 @@ final class BackupReport extends Report {
         super(out);
     }
 
+    /** Whether the copy of a saved topic has all its records and the offsets of all groups. */
+    boolean isComplete(String topic) {
+        return groupFailures.isEmpty()
+                && !transactions
+                        .subMap(new TopicPartition(topic, 0), new TopicPartition(topic, Integer.MAX_VALUE))
+                        .containsValue(OpenTransaction.HOLDING_BACK);
+    }
+
     int exitCode() {
-        if (!skipped.isEmpty() || !groupFailures.isEmpty()) {
+        if (!skipped.isEmpty()
+                || !groupFailures.isEmpty()
+                || transactions.containsValue(OpenTransaction.HOLDING_BACK)) {
             return INCOMPLETE;
         }
         return warnings.isEmpty() ? BaseCommand.SUCCESS : ACCIDENT;
@@ -60,6 +79,13 @@ final class BackupReport extends Report {
                 + Quantities.count(groupCount, "group") + ".");
         out.println("It has added " + Quantities.count(addedRecords, "record") + ", compressed to "
                 + Quantities.bytes(run.addedBytes()) + ".");
+        if (!resumedRuns.isEmpty()) {
+            out.println("That includes what interrupted runs had copied: " + some(List.copyOf(resumedRuns)) + ".");
+        }
+        List<TopicPartition> waiting = endingAt(OpenTransaction.SHORT);
+        if (!waiting.isEmpty()) {
+            out.println("Records behind a short open transaction are left for the next run: " + some(waiting) + ".");
+        }
         if (saved.stream().anyMatch(topic -> topic.hasTransactions() || run.holdsBack(topic.name()))) {
             out.println(
                     run.hasCut()
@@ -78,7 +104,19 @@ final class BackupReport extends Report {
     private void printFindings() {
         sentences("Warnings", warnings);
         sentences("Topics that were NOT SAVED", lines(skipped));
+        sentences(
+                "Partitions whose records behind an open transaction were NOT SAVED."
+                        + " kafka-transactions.sh describe-producers shows it",
+                endingAt(OpenTransaction.HOLDING_BACK).stream()
+                        .map(String::valueOf)
+                        .toList());
         sentences("Offsets of groups that were NOT SAVED", groupFailures);
+    }
+
+    private List<TopicPartition> endingAt(OpenTransaction kind) {
+        return transactions.keySet().stream()
+                .filter(partition -> transactions.get(partition) == kind)
+                .toList();
     }
 
     private static List<String> lines(Map<String, String> byTopic) {

@@ -58,7 +58,8 @@ final class BackupRun {
         Source.Erasures erasures = Source.erasures(admin);
         SortedMap<String, TopicDescription> topics = source.describe(names);
         // Groups come before the end offsets, so that no group has committed a record that this run lacks.
-        var groups = source.groupOffsets(report.groupFailures::add);
+        var groups =
+                source.groupOffsets(options.full ? Map.of() : bases.groupOffsets(topics), report.groupFailures::add);
         // Schemas come last, so that the run has the schema of each of its records.
         TopicDescription schemas = topics.remove(options.schemasTopic);
         TopicCopies copies = new TopicCopies(
@@ -79,15 +80,15 @@ final class BackupRun {
             saved.addAll(copies.copy(source.survey(new TreeMap<>(Map.of(schemas.name(), schemas))), groups));
         }
         if (saved.isEmpty() && !report.skipped.isEmpty()) {
+            copies.writeCheckpoint();
             throw report.nothingSaved();
         }
         SortedMap<String, Run.Topic> summaries = new TreeMap<>();
         saved.forEach(topic -> summaries.put(topic.name(), summaryOf(topic, erasures)));
         List<Chunk> added = saved.stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .flatMap(partition -> partition.chunks().stream())
-                .filter(chunk -> chunk.run().equals(id))
+                .flatMap(topic -> topic.chunks().stream().filter(chunk -> bases.isAfterBase(chunk.run(), topic.name())))
                 .toList();
+        added.stream().map(Chunk::run).filter(writer -> !writer.equals(id)).forEach(report.resumedRuns::add);
         List<SavedTopic> merged = copies.mergeSmallObjects(saved);
         Run run = new Run(
                 id,
@@ -119,12 +120,8 @@ final class BackupRun {
         String name = topic.name();
         Run base = bases.baseOf(name);
         List<Run.Accident> accidents = new ArrayList<>();
-        long erasedMs = erasures.endedMs().getOrDefault(name, 0L);
         if (base != null) {
-            Run.Topic summary = base.topics().get(name);
-            // The cluster forgets old erasures.
-            erasedMs = Math.max(erasedMs, summary.erasedMs());
-            accidents.addAll(summary.accidents());
+            accidents.addAll(base.topics().get(name).accidents());
             accidents.removeIf(old -> !bases.isFinished(old.lastRunBefore()));
         }
         if (bases.previous(name) != null) {
@@ -136,6 +133,16 @@ final class BackupRun {
                                 + " has its records from before, and --prune keeps that run.");
                     });
         }
-        return new Run.Topic(topic.partitions().size(), topic.records(), topic.bytes(), erasedMs, accidents);
+        Long completeMs = null;
+        if (!report.isComplete(name)) {
+            completeMs = base == null ? 0 : base.completeMs(name);
+        }
+        return new Run.Topic(
+                topic.partitions().size(),
+                topic.records(),
+                topic.bytes(),
+                bases.erasedMs(name, erasures),
+                accidents,
+                completeMs);
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.storage.tier.ObjectStore;
@@ -20,6 +21,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -36,6 +38,7 @@ import java.util.zip.CRC32C;
  * started/RUN.json.gz      the {@link Marker}, written first
  * data/RUN/N.log.zst       the records of one {@link Chunk}
  * data/RUN/N.damaged       an empty note that this object was found damaged
+ * data/RUN/N.json.gz       a {@link Checkpoint} of a long run
  * data/RUN/index.json.gz   all {@link SavedTopic}s of the run
  * data/RUN/spare-*.json.gz copies of the index and the summary, without which all records of the run would be lost
  * runs/RUN.json.gz         the {@link Run}, written last
@@ -48,7 +51,8 @@ final class BackupStore implements Closeable {
     private static final String JSON = ".json.gz";
     private static final Pattern RUN_KEY = Pattern.compile("\\w+/(" + Run.ID + ")\\.json\\.gz");
     private static final Pattern DATA_KEY = Pattern.compile(DATA + "(" + Run.ID
-            + ")/(\\d+\\.(log\\.zst|damaged)|(index|spare-index|spare-summary)\\.json\\.gz)(\\.tmp)?");
+            + ")/(\\d+\\.(log\\.zst|damaged|json\\.gz)|(index|spare-index|spare-summary)\\.json\\.gz)(\\.tmp)?");
+    private static final Pattern CHECKPOINT_KEY = Pattern.compile(".*/(\\d{1,9})\\.json\\.gz");
 
     /** For more runs than these, one listing of all objects needs fewer requests than a listing of each run. */
     private static final int MAX_RUNS_LISTED_ALONE = 500;
@@ -63,11 +67,13 @@ final class BackupStore implements Closeable {
      *
      * @param bases the ids of the runs whose objects it may refer to
      * @param current the earlier runs that {@link CurrentRuns} must still read. Null in version 1
+     * @param checkpoint the key of the checkpoint that it continues, and to whose objects it may refer too; or null
      */
     record Marker(
             @JsonProperty("clusterId") String clusterId,
             @JsonProperty("bases") Set<String> bases,
-            @JsonProperty("current") Set<String> current) {}
+            @JsonProperty("current") Set<String> current,
+            @JsonProperty("checkpoint") @JsonInclude(JsonInclude.Include.NON_NULL) String checkpoint) {}
 
     private record Index(@JsonProperty("topics") List<SavedTopic> topics) {
         SortedMap<String, SavedTopic> byName() {
@@ -103,6 +109,26 @@ final class BackupStore implements Closeable {
         return key.startsWith(RUNS)
                 ? DATA + key.substring(RUNS.length()).replace(JSON, "/spare-summary" + JSON)
                 : key.replace("/index", "/spare-index");
+    }
+
+    static String checkpointKey(String run, int number) {
+        return DATA + run + "/" + number + JSON;
+    }
+
+    /** Returns the key of a run's newest checkpoint, or null. */
+    String lastCheckpoint(String run) throws IOException {
+        NavigableSet<Integer> numbers = new TreeSet<>();
+        objects.list(DATA + run + "/", entry -> {
+            Matcher key = CHECKPOINT_KEY.matcher(entry.key());
+            if (key.matches() && !entry.isArchived()) {
+                numbers.add(Integer.valueOf(key.group(1)));
+            }
+        });
+        return numbers.isEmpty() ? null : checkpointKey(run, numbers.last());
+    }
+
+    Checkpoint checkpoint(String key) throws IOException {
+        return read(key, Checkpoint.class);
     }
 
     /** Lists the runs that have started, finished or not, in their order. */

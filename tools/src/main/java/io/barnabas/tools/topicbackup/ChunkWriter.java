@@ -61,6 +61,11 @@ final class ChunkWriter implements Closeable {
         }
     }
 
+    /** The chunks that are in the store. */
+    List<Chunk> stored() {
+        return chunks;
+    }
+
     /** Stores what is left, and returns all chunks. */
     List<Chunk> finish() throws IOException {
         flush();

@@ -64,7 +64,11 @@ final class Garbage {
         Set<String> bases = new HashSet<>();
         for (String id : unfinished) {
             objects.keySet().removeIf(key -> key.startsWith(BackupStore.DATA + id + "/"));
-            bases.addAll(store.marker(id).bases());
+            BackupStore.Marker marker = store.marker(id);
+            bases.addAll(marker.bases());
+            if (marker.checkpoint() != null) {
+                spareCheckpoint(marker.checkpoint());
+            }
         }
         // A base whose index is gone was pruned before that run wrote its marker, so that run has stopped.
         bases.retainAll(indexed);
@@ -85,5 +89,17 @@ final class Garbage {
                 objects.remove(chunk.noteKey());
             }));
         });
+    }
+
+    private void spareCheckpoint(String key) throws IOException {
+        objects.remove(key);
+        try {
+            store.checkpoint(key).chunks().forEach(chunk -> objects.remove(chunk.key()));
+        } catch (UnusableException e) {
+            // A run does without a checkpoint that is missing or damaged.
+            if (e.isNewer()) {
+                throw e;
+            }
+        }
     }
 }

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  */
 interface Leader {
     /**
-     * Fetches with {@code read_committed}. The response has no error, or OFFSET_OUT_OF_RANGE.
+     * Fetches, normally with {@code read_committed}. The response has no error, or OFFSET_OUT_OF_RANGE.
      *
      * @param lastEpoch the leader epoch of the batch before the offset, or -1. If the log disagrees, the response has a diverging epoch
      * @param isProbe true to get at most one batch, without waiting

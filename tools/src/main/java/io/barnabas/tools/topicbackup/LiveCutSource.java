@@ -115,7 +115,7 @@ final class LiveCutSource implements CutSource, AutoCloseable {
     public Map<TopicPartition, Map<String, SavedPartition.Commit>> offsets()
             throws ExecutionException, InterruptedException {
         List<String> problems = new ArrayList<>();
-        var offsets = new Source(admin, new TreeMap<>()).groupOffsets(problems::add);
+        var offsets = new Source(admin, new TreeMap<>()).groupOffsets(Map.of(), problems::add);
         if (!problems.isEmpty()) {
             throw new ExecutionException(new IllegalStateException(problems.get(0)));
         }

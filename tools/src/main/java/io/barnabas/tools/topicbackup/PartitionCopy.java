@@ -1,5 +1,7 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.barnabas.common.Durations;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.fetch.CommittedFilter;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Saves the records of one partition that the previous run lacks. It continues that run only if the log still has its history, and copies
@@ -34,6 +37,7 @@ final class PartitionCopy {
     private final Supplier<ChunkWriter> writers;
     private final Transfer transfer;
     private final LongSupplier clock;
+    private final ProgressListener listener;
     private final List<String> warnings = new ArrayList<>();
     private final List<Chunk> chunks = new ArrayList<>();
     private final List<EpochEntry> epochs = new ArrayList<>();
@@ -41,11 +45,17 @@ final class PartitionCopy {
     private long end;
     private long position;
     private long lastTimestamp = RecordBatch.NO_TIMESTAMP;
+    private long beganMs;
     private int truncations;
     private boolean hasTransactions;
 
+    private boolean hasMissedTombstones;
+
     /** Whether the chunks begin with those of the previous run. */
     private boolean isIncremental;
+
+    /** The time until which compaction keeps the tombstones for the records that other runs have read. */
+    private long tombstonesSafeUntilMs = Long.MAX_VALUE;
 
     /** Whether compaction or an erasure has removed any of the offsets that were read. */
     private boolean hasHoles;
@@ -54,6 +64,7 @@ final class PartitionCopy {
      * The partition to save.
      *
      * @param previous its state in the last run that has the same topic id, or null
+     * @param interrupted what an interrupted run has copied since, or null
      * @param isFull whether to copy all records even if they continue the previous run
      * @param tombstonesSafeUntilMs the time until which compaction keeps all tombstones that were written after the previous run
      * @param tombstoneLifeMs its delete.retention.ms if it is compacted, and else -1
@@ -64,9 +75,29 @@ final class PartitionCopy {
             long end,
             Map<String, SavedPartition.Commit> groups,
             SavedPartition previous,
+            Progress interrupted,
             boolean isFull,
             long tombstonesSafeUntilMs,
             long tombstoneLifeMs) {}
+
+    /**
+     * A copy so far. Its chunks have all committed records from the start to the position of the history.
+     *
+     * @param isIncremental whether they begin with those of a finished run
+     * @param tombstonesSafeUntilMs the time until which compaction keeps all tombstones for these records
+     */
+    record Progress(
+            @JsonProperty("start") long start,
+            @JsonProperty("chunks") List<Chunk> chunks,
+            @JsonProperty("history") SavedPartition.History history,
+            @JsonProperty("isIncremental") boolean isIncremental,
+            @JsonProperty("tombstonesSafeUntilMs") long tombstonesSafeUntilMs) {}
+
+    /** Learns of each object that is stored. */
+    @FunctionalInterface
+    interface ProgressListener {
+        void onProgress(Progress progress) throws IOException;
+    }
 
     /** The reason why a read has ended. */
     private enum Outcome {
@@ -76,12 +107,19 @@ final class PartitionCopy {
         MISSED_TOMBSTONES
     }
 
-    PartitionCopy(Job job, Leader leader, Supplier<ChunkWriter> writers, Transfer transfer, LongSupplier clock) {
+    PartitionCopy(
+            Job job,
+            Leader leader,
+            Supplier<ChunkWriter> writers,
+            Transfer transfer,
+            LongSupplier clock,
+            ProgressListener listener) {
         this.job = job;
         this.leader = leader;
         this.writers = writers;
         this.transfer = transfer;
         this.clock = clock;
+        this.listener = listener;
     }
 
     /** The sentences about records that this copy may lack, or that the log has lost. */
@@ -91,11 +129,7 @@ final class PartitionCopy {
 
     /** Whether the previous run's records were given up because tombstones for them may be gone. */
     boolean hasMissedTombstones() {
-        return job.previous() != null
-                && !job.isFull()
-                && !isIncremental
-                && warnings.isEmpty()
-                && !SavedTopic.isRepartition(job.name().topic());
+        return hasMissedTombstones;
     }
 
     SavedPartition run() throws IOException, InterruptedException {
@@ -105,6 +139,9 @@ final class PartitionCopy {
         if (job.previous() != null) {
             resume(job.previous());
         }
+        if (job.interrupted() != null && fits(job.interrupted())) {
+            take(job.interrupted());
+        }
         for (int diverged = 0; ; ) {
             Outcome outcome = read();
             if (outcome == Outcome.COMPLETE) {
@@ -112,6 +149,7 @@ final class PartitionCopy {
             }
             long startNow = leader.startOffset();
             if (outcome == Outcome.MISSED_TOMBSTONES) {
+                hasMissedTombstones = true;
                 beginAt(Math.max(start, startNow));
             } else if (outcome == Outcome.OUT_OF_RANGE && startNow > position) {
                 onDeleted(position, startNow);
@@ -124,8 +162,11 @@ final class PartitionCopy {
         while (epochs.size() > 1 && epochs.get(1).startOffset() <= start) {
             epochs.remove(0);
         }
-        var history = new SavedPartition.History(position, lastTimestamp, epochs, truncations, hasTransactions);
-        return new SavedPartition(start, end, chunks, history, job.groups());
+        return new SavedPartition(start, end, chunks, history(), job.groups());
+    }
+
+    private SavedPartition.History history() {
+        return new SavedPartition.History(position, lastTimestamp, List.copyOf(epochs), truncations, hasTransactions);
     }
 
     private void resume(SavedPartition previous) throws InterruptedException {
@@ -141,14 +182,34 @@ final class PartitionCopy {
             end = Math.max(end, Math.max(start, history.position()));
             position = start;
             if (!job.isFull()) {
-                isIncremental = true;
-                position = Math.max(start, history.position());
-                lastTimestamp = history.lastTimestamp();
-                hasTransactions = history.hasTransactions();
-                chunks.addAll(Chunk.within(previous.chunks(), start, position));
-                epochs.addAll(position == history.position() ? history.epochs() : List.of());
+                take(new Progress(previous.start(), previous.chunks(), history, true, job.tombstonesSafeUntilMs()));
             }
         }
+    }
+
+    /** Whether an interrupted copy has more than this one, and is the same as if this run had made it. */
+    private boolean fits(Progress other) throws InterruptedException {
+        long safeMs = other.tombstonesSafeUntilMs() - clock.getAsLong();
+        return other.start() <= start
+                && other.history().position() > position
+                && other.history().truncations() == truncations
+                && !(job.isFull() && other.isIncremental())
+                && (job.tombstoneLifeMs() < 0 || (safeMs > 0 && safeMs <= job.tombstoneLifeMs()))
+                && hasHistory(other.history());
+    }
+
+    /** Continues at the end of another run's copy. */
+    private void take(Progress other) {
+        SavedPartition.History history = other.history();
+        beginAt(start);
+        position = Math.max(start, history.position());
+        end = Math.max(end, position);
+        isIncremental = other.isIncremental();
+        tombstonesSafeUntilMs = other.tombstonesSafeUntilMs();
+        lastTimestamp = history.lastTimestamp();
+        hasTransactions = history.hasTransactions();
+        chunks.addAll(Chunk.within(other.chunks(), start, position));
+        epochs.addAll(position == history.position() ? history.epochs() : List.of());
     }
 
     /** Whether the log still has the batches that the previous run has read, as far as retention and compaction have left them. */
@@ -202,11 +263,12 @@ final class PartitionCopy {
         chunks.clear();
         epochs.clear();
         isIncremental = false;
+        tombstonesSafeUntilMs = Long.MAX_VALUE;
         hasHoles = false;
     }
 
     private Outcome read() throws IOException, InterruptedException {
-        long beganMs = clock.getAsLong();
+        beganMs = clock.getAsLong();
         int fetches = 0;
         int emptyFetches = 0;
         try (ChunkWriter writer = writers.get()) {
@@ -223,14 +285,17 @@ final class PartitionCopy {
                 hasHoles |= isOver && position < end;
                 // Without a hole, each offset since the previous run was read, so no tombstone was missed, however long
                 // ago that was.
-                if (isIncremental && hasHoles && clock.getAsLong() >= job.tombstonesSafeUntilMs()) {
+                if (hasHoles && clock.getAsLong() >= tombstonesSafeUntilMs) {
                     return Outcome.MISSED_TOMBSTONES;
                 }
                 if (isOver) {
                     break;
                 }
             }
-            chunks.addAll(writer.finish());
+            if (!writer.finish().isEmpty()) {
+                onStored(writer);
+            }
+            chunks.addAll(writer.stored());
         }
         if (hasHoles
                 && fetches > 1
@@ -268,6 +333,7 @@ final class PartitionCopy {
             }
             long from = Math.max(position, batch.baseOffset());
             long to = Math.min(end, batch.nextOffset());
+            int stored = writer.stored().size();
             if (committed.accepts(batch) && batch.count() > 0 && from < to) {
                 writer.add(batch, from, to);
             }
@@ -278,8 +344,24 @@ final class PartitionCopy {
             hasTransactions |= batch.isTransactional();
             lastTimestamp = batch.maxTimestamp();
             position = Math.max(position, to);
+            if (writer.stored().size() > stored) {
+                onStored(writer);
+            }
         }
         return true;
+    }
+
+    /** Call it only while the writer holds no batch back. */
+    private void onStored(ChunkWriter writer) throws IOException {
+        // Compaction starts the time of a tombstone when it removes the older values. So the tombstones for all values
+        // that this read has seen stay for that time after its beginning.
+        long safeUntilMs = beganMs + Durations.bounded(Math.max(0, job.tombstoneLifeMs()));
+        listener.onProgress(new Progress(
+                start,
+                Stream.concat(chunks.stream(), writer.stored().stream()).toList(),
+                history(),
+                isIncremental,
+                Math.min(tombstonesSafeUntilMs, safeUntilMs)));
     }
 
     private int lastEpoch() {

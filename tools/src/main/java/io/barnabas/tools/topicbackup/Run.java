@@ -1,11 +1,13 @@
 package io.barnabas.tools.topicbackup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -66,13 +68,15 @@ record Run(
      *
      * @param erasedMs the end of the topic's last erasure before it was copied, or 0
      * @param accidents those of all runs so far, because the run that noticed one may be pruned
+     * @param completeMs null if this copy is complete. Otherwise the start of the last run with a complete one, or 0
      */
     record Topic(
             @JsonProperty("partitions") int partitions,
             @JsonProperty("records") long records,
             @JsonProperty("bytes") long bytes,
             @JsonProperty("erasedMs") long erasedMs,
-            @JsonProperty("accidents") List<Accident> accidents) {}
+            @JsonProperty("accidents") List<Accident> accidents,
+            @JsonProperty("completeMs") @JsonInclude(JsonInclude.Include.NON_NULL) Long completeMs) {}
 
     /**
      * An event after which a topic lacked records that an earlier run has.
@@ -88,6 +92,11 @@ record Run(
 
     boolean has(String topic) {
         return topics.containsKey(topic);
+    }
+
+    /** Returns the start of the last run up to this one that has left out nothing of one of its topics, or 0. */
+    long completeMs(String topic) {
+        return Objects.requireNonNullElse(topics.get(topic).completeMs, hasAllGroups ? startedMs : 0);
     }
 
     boolean hasCut() {

@@ -21,6 +21,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.storage.tier.MetadataRecords;
+import io.barnabas.tools.Report;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -48,8 +49,9 @@ final class Source {
      * @param topic its settings, without partitions
      * @param starts the log start offset of each partition
      * @param ends the last stable offset of each partition
+     * @param highWatermarks above the ends where a transaction is open
      */
-    record LiveTopic(SavedTopic topic, List<Long> starts, List<Long> ends) {}
+    record LiveTopic(SavedTopic topic, List<Long> starts, List<Long> ends, List<Long> highWatermarks) {}
 
     /** @param skipped receives the topics that cannot be read, each with the reason */
     Source(Admin admin, SortedMap<String, String> skipped) {
@@ -105,20 +107,36 @@ final class Source {
         return failure.getCause() instanceof ApiException api ? api.error() : Errors.UNKNOWN_SERVER_ERROR;
     }
 
-    /** Reads the committed offsets by partition and group. It passes a sentence to the handler for each group or broker that fails. */
-    Map<TopicPartition, Map<String, SavedPartition.Commit>> groupOffsets(Consumer<String> onFailure)
+    /**
+     * Reads the committed offsets by partition and group.
+     *
+     * @param earlier the offsets of earlier runs. A group that this user may no longer describe keeps them, so that
+     *     later runs ask for it too
+     * @param onFailure gets a sentence for each group or broker that fails
+     */
+    Map<TopicPartition, Map<String, SavedPartition.Commit>> groupOffsets(
+            Map<TopicPartition, Map<String, SavedPartition.Commit>> earlier, Consumer<String> onFailure)
             throws ExecutionException, InterruptedException {
+        ListConsumerGroupsResult listed = admin.listGroups();
+        if (!listed.errors().get().isEmpty()) {
+            // If a broker has died, others have its groups by now.
+            listed = admin.listGroups();
+        }
+        listed.errors().get().forEach(e -> onFailure.accept("A broker did not list its groups: " + e.getMessage()));
+        Map<String, ListConsumerGroupOffsetsSpec> specs = new TreeMap<>();
         if (hasOfflineGroups()) {
             onFailure.accept(
                     "A partition of " + InternalTopics.GROUP_METADATA + " is offline, so no broker lists its groups.");
+        } else {
+            // A listing silently leaves out the groups that this user may not describe. Only a request by name fails.
+            earlier.values()
+                    .forEach(groups -> groups.keySet().forEach(id -> specs.put(id, ListConsumerGroupOffsetsSpec.ALL)));
         }
-        ListConsumerGroupsResult listed = admin.listGroups();
-        listed.errors().get().forEach(e -> onFailure.accept("A broker did not list its groups: " + e.getMessage()));
-        Map<String, ListConsumerGroupOffsetsSpec> specs = new TreeMap<>();
         listed.valid().get().stream()
                 .filter(group -> !group.protocol().equals("share"))
                 .forEach(group -> specs.put(group.groupId(), ListConsumerGroupOffsetsSpec.ALL));
         Map<TopicPartition, Map<String, SavedPartition.Commit>> offsets = new HashMap<>();
+        Set<String> denied = new TreeSet<>();
         for (var group : admin.listConsumerGroupOffsets(specs, false).entrySet()) {
             try {
                 group.getValue().get().forEach((partition, commit) -> {
@@ -128,11 +146,22 @@ final class Source {
                     }
                 });
             } catch (ExecutionException e) {
-                if (errorOf(e) != Errors.GROUP_ID_NOT_FOUND) {
+                if (errorOf(e) == Errors.GROUP_AUTHORIZATION_FAILED) {
+                    denied.add(group.getKey());
+                } else if (errorOf(e) != Errors.GROUP_ID_NOT_FOUND) {
                     onFailure.accept("The offsets of the group " + group.getKey() + ": "
                             + e.getCause().getMessage());
                 }
             }
+        }
+        if (!denied.isEmpty()) {
+            onFailure.accept("This user needs the permission Describe on " + Report.some(List.copyOf(denied))
+                    + ". Until then, runs keep the offsets that were saved last. A run with --full forgets them.");
+            earlier.forEach((partition, groups) -> groups.forEach((id, commit) -> {
+                if (denied.contains(id)) {
+                    offsets.computeIfAbsent(partition, first -> new TreeMap<>()).put(id, commit);
+                }
+            }));
         }
         return offsets;
     }
@@ -158,10 +187,12 @@ final class Source {
 
     /** Reads the settings and offsets of topics that were described before. */
     List<LiveTopic> survey(SortedMap<String, TopicDescription> topics) throws InterruptedException {
-        Map<TopicPartition, CompletableFuture<OffsetInfo>> starts = offsets(topics.values(), OffsetSpec.EARLIEST);
-        Map<TopicPartition, CompletableFuture<OffsetInfo>> ends = offsets(topics.values(), OffsetSpec.LATEST);
+        var starts = offsets(topics.values(), OffsetSpec.EARLIEST, true);
+        var highWatermarks = offsets(topics.values(), OffsetSpec.LATEST, false);
+        var ends = offsets(topics.values(), OffsetSpec.LATEST, true);
         Map<String, List<Long>> startsByTopic = await(starts);
         Map<String, List<Long>> endsByTopic = await(ends);
+        Map<String, List<Long>> highWatermarksByTopic = await(highWatermarks);
         Map<String, Config> settings = settings(topics.keySet());
         // Offsets and settings are requested by name. They belong to the described topic only if it still has that
         // name.
@@ -173,7 +204,10 @@ final class Source {
             }
             if (!skipped.containsKey(name)) {
                 live.add(new LiveTopic(
-                        saved(topic, settings.get(name)), startsByTopic.get(name), endsByTopic.get(name)));
+                        saved(topic, settings.get(name)),
+                        startsByTopic.get(name),
+                        endsByTopic.get(name),
+                        highWatermarksByTopic.get(name)));
             } else {
                 // The admin client reports only a timeout.
                 topic.partitions().stream()
@@ -194,11 +228,11 @@ final class Source {
     }
 
     private Map<TopicPartition, CompletableFuture<OffsetInfo>> offsets(
-            Collection<TopicDescription> topics, OffsetSpec spec) {
+            Collection<TopicDescription> topics, OffsetSpec spec, boolean readCommitted) {
         Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
         topics.forEach(topic -> topic.partitions()
                 .forEach(partition -> specs.put(new TopicPartition(topic.name(), partition.partition()), spec)));
-        return new TreeMap<>(admin.listOffsets(specs, ListOffsetsOptions.DEFAULT.readCommitted(true)));
+        return new TreeMap<>(admin.listOffsets(specs, ListOffsetsOptions.DEFAULT.readCommitted(readCommitted)));
     }
 
     private Map<String, List<Long>> await(Map<TopicPartition, CompletableFuture<OffsetInfo>> ordered)

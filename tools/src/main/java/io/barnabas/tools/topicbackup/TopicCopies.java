@@ -1,6 +1,7 @@
 package io.barnabas.tools.topicbackup;
 
 import io.barnabas.clients.partition.LeaderClient;
+import io.barnabas.clients.partition.PartitionTarget;
 import io.barnabas.common.Durations;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** Copies the records of a run's topics into the store, and decides for each topic whether its base can be continued. */
 final class TopicCopies {
@@ -31,6 +33,7 @@ final class TopicCopies {
     private final BackupBases bases;
     private final BackupReport report;
     private final Start start;
+    private final CheckpointWriter checkpoints;
     private final AtomicLong objects = new AtomicLong();
     private final AtomicInteger timeouts = new AtomicInteger();
 
@@ -52,18 +55,19 @@ final class TopicCopies {
         this.bases = bases;
         this.report = report;
         this.start = start;
+        this.checkpoints = new CheckpointWriter(store, start.id(), System::currentTimeMillis);
     }
 
     /** Returns the topics that were saved. The report has the reason for each other one. */
     List<SavedTopic> copy(List<Source.LiveTopic> topics, Map<TopicPartition, Map<String, SavedPartition.Commit>> groups)
             throws IOException, InterruptedException {
         List<PartitionCopy.Job> jobs = new ArrayList<>();
-        Map<String, Uuid> ids = new HashMap<>();
+        Map<String, Source.LiveTopic> byName = new HashMap<>();
         for (Source.LiveTopic live : topics) {
             if (live.topic().wasEncrypted() && !options.allowUnencrypted) {
                 report.skipped.put(live.topic().name(), Run.ENCRYPTED);
             } else {
-                ids.put(live.topic().name(), Uuid.fromString(live.topic().id()));
+                byName.put(live.topic().name(), live);
                 jobs.addAll(jobsOf(live, groups));
             }
         }
@@ -72,32 +76,38 @@ final class TopicCopies {
                 job -> SavedTopic.isRepartition(job.name().topic()) ? 0 : job.tombstoneLifeMs() >= 0 ? 1 : 2));
         Map<TopicPartition, PartitionCopy> copies = new ConcurrentHashMap<>();
         Map<TopicPartition, SavedPartition> results = new ConcurrentHashMap<>();
-        transfer.forEach("partitions", jobs, LeaderClient.factory(clientSettings, "", ids.keySet()), (job, client) -> {
-            String topic = job.name().topic();
-            if (timeouts.get() >= MAX_TIMEOUTS) {
-                report.skipped.putIfAbsent(topic, "The cluster has stopped responding.");
-            }
-            if (report.skipped.containsKey(topic)) {
-                return;
-            }
-            Leader leader = new RetryingLeader(client, job.name(), ids.get(topic));
+        Supplier<LeaderClient> clients = LeaderClient.factory(clientSettings, "", byName.keySet());
+        transfer.forEach("partitions", jobs, clients, skippingFailures((job, client) -> {
+            SavedTopic topic = byName.get(job.name().topic()).topic();
             PartitionCopy copy = new PartitionCopy(
                     job,
-                    leader,
+                    new RetryingLeader(client, job.name(), Uuid.fromString(topic.id())),
                     () -> new ChunkWriter(store, start.id(), objects),
                     transfer,
-                    System::currentTimeMillis);
-            try {
-                results.put(job.name(), copy.run());
-                copies.put(job.name(), copy);
-                timeouts.set(0);
-            } catch (ApiException | CorruptRecordException | InvalidRecordException e) {
-                boolean isTimeout = e instanceof ApiException api && api.error() == Errors.REQUEST_TIMED_OUT;
-                if (report.skipped.putIfAbsent(topic, Source.reasonOf(e)) == null && isTimeout) {
-                    timeouts.incrementAndGet();
-                }
-            }
-        });
+                    System::currentTimeMillis,
+                    progress -> {
+                        checkpoints.put(
+                                new Checkpoint.Entry(topic.name(), job.name().partition(), originOf(topic), progress));
+                        checkpoints.writeIfDue();
+                    });
+            results.put(job.name(), copy.run());
+            copies.put(job.name(), copy);
+        }));
+        // This comes after all copies, so that short transactions have ended.
+        jobs.removeIf(job -> !results.containsKey(job.name())
+                || results.get(job.name()).end()
+                        >= byName.get(job.name().topic())
+                                .highWatermarks()
+                                .get(job.name().partition()));
+        transfer.forEach(
+                "open transactions",
+                jobs,
+                clients,
+                skippingFailures((job, client) -> examineEnd(
+                        job,
+                        byName.get(job.name().topic()),
+                        results.get(job.name()).end(),
+                        client)));
         List<SavedTopic> saved = new ArrayList<>();
         for (Source.LiveTopic live : topics) {
             String name = live.topic().name();
@@ -115,6 +125,50 @@ final class TopicCopies {
             }
         }
         return saved;
+    }
+
+    /** Makes the failure of a partition cost only its topic. */
+    private Transfer.ClientTask<PartitionCopy.Job> skippingFailures(Transfer.ClientTask<PartitionCopy.Job> task) {
+        return (job, client) -> {
+            String topic = job.name().topic();
+            if (timeouts.get() >= MAX_TIMEOUTS) {
+                report.skipped.putIfAbsent(topic, "The cluster has stopped responding.");
+            }
+            if (report.skipped.containsKey(topic)) {
+                return;
+            }
+            try {
+                task.run(job, client);
+                timeouts.set(0);
+            } catch (ApiException | CorruptRecordException | InvalidRecordException e) {
+                boolean isTimeout = e instanceof ApiException api && api.error() == Errors.REQUEST_TIMED_OUT;
+                if (report.skipped.putIfAbsent(topic, Source.reasonOf(e)) == null && isTimeout) {
+                    timeouts.incrementAndGet();
+                }
+            }
+        };
+    }
+
+    private void examineEnd(PartitionCopy.Job job, Source.LiveTopic live, long end, LeaderClient client)
+            throws InterruptedException {
+        var uncommitted =
+                new PartitionTarget(job.name(), Uuid.fromString(live.topic().id()), false, true);
+        report.transactions.put(
+                job.name(),
+                OpenTransaction.at(
+                        new RetryingLeader(client, uncommitted),
+                        end,
+                        live.highWatermarks().get(job.name().partition()),
+                        end
+                                == (job.previous() == null
+                                        ? job.start()
+                                        : job.previous().end()),
+                        start.timeMs()));
+    }
+
+    /** Keeps the work so far for the next run. */
+    void writeCheckpoint() throws IOException {
+        checkpoints.write();
     }
 
     /** Also reports the damage that this run has come across in the objects that it builds on. */
@@ -153,17 +207,28 @@ final class TopicCopies {
         List<PartitionCopy.Job> jobs = new ArrayList<>();
         for (int index = 0; index < live.starts().size(); index++) {
             TopicPartition partition = new TopicPartition(topic.name(), index);
+            Checkpoint.Entry interrupted = bases.interrupted(partition, originOf(topic));
+            if (interrupted != null) {
+                // This run can be interrupted too, before it gets to the partition.
+                checkpoints.put(interrupted);
+            }
             jobs.add(new PartitionCopy.Job(
                     partition,
                     live.starts().get(index),
                     live.ends().get(index),
                     groups.getOrDefault(partition, Map.of()),
                     index < continued.size() ? continued.get(index) : null,
+                    interrupted == null ? null : interrupted.progress(),
                     options.full || report.fullCopies.containsKey(topic.name()),
                     safeUntilMs,
                     tombstoneLifeMs(topic)));
         }
         return jobs;
+    }
+
+    private Checkpoint.Origin originOf(SavedTopic topic) {
+        return new Checkpoint.Origin(
+                topic.id(), bases.erasedMs(topic.name(), start.erasures()), tombstoneLifeMs(topic));
     }
 
     private static long tombstoneLifeMs(SavedTopic topic) {

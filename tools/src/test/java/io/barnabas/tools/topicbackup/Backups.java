@@ -36,6 +36,12 @@ final class Backups {
     long tombstonesSafeUntilMs = Long.MAX_VALUE;
     long tombstoneLifeMs = -1;
     List<String> warnings;
+    PartitionCopy.Progress interrupted;
+    boolean isFull;
+    long nowMs;
+
+    /** What the copies have reported so far. */
+    final List<PartitionCopy.Progress> progress = new ArrayList<>();
 
     private final AtomicLong objects = new AtomicLong();
 
@@ -66,11 +72,12 @@ final class Backups {
                 log.end,
                 groups,
                 previous,
-                false,
+                interrupted,
+                isFull,
                 tombstonesSafeUntilMs,
                 tombstoneLifeMs);
-        PartitionCopy copy =
-                new PartitionCopy(job, log, () -> new ChunkWriter(store, nextId(), objects), TRANSFER, () -> 0);
+        PartitionCopy copy = new PartitionCopy(
+                job, log, () -> new ChunkWriter(store, nextId(), objects), TRANSFER, () -> nowMs, progress::add);
         SavedPartition saved = copy.run();
         warnings = copy.warnings();
         return saved;
@@ -93,7 +100,8 @@ final class Backups {
                 new BackupStore.Marker(
                         "cluster",
                         Set.of(),
-                        CurrentRuns.read(store, unusable -> {}).ids()));
+                        CurrentRuns.read(store, unusable -> {}).ids(),
+                        null));
         SortedMap<String, Run.Topic> summaries = new TreeMap<>();
         for (String name : topics.keySet()) {
             SavedTopic before = last.get(name);
@@ -113,7 +121,8 @@ final class Backups {
             last.put(name, topic);
             summaries.put(
                     name,
-                    new Run.Topic(partitions.size(), topic.records(), 0, erasures.getOrDefault(name, 0L), accidents));
+                    new Run.Topic(
+                            partitions.size(), topic.records(), 0, erasures.getOrDefault(name, 0L), accidents, null));
         }
         Run run = new Run(
                 nextId(),

@@ -36,6 +36,7 @@ final class FakeLog implements Leader {
     private final NavigableMap<Integer, Long> epochStarts = new TreeMap<>(Map.of(0, 0L));
     long start;
     long end;
+    long lastStableOffset;
     LongConsumer beforeFetch = offset -> {};
     Runnable afterSettledEnd = () -> {};
 
@@ -44,13 +45,18 @@ final class FakeLog implements Leader {
         return add(builder(timestamps).build());
     }
 
-    /** Appends one batch of a transaction, and its marker. */
-    FakeLog transaction(ControlRecordType outcome, long... timestamps) {
-        long first = end;
-        add(builder(timestamps)
+    /** Appends one batch of a transaction. */
+    FakeLog open(long... timestamps) {
+        return add(builder(timestamps)
                 .producerState(PRODUCER, (short) 0, 0)
                 .transactional(true)
                 .build());
+    }
+
+    /** Appends one batch of a transaction, and its marker. */
+    FakeLog transaction(ControlRecordType outcome, long... timestamps) {
+        long first = end;
+        open(timestamps);
         if (outcome == ControlRecordType.ABORT) {
             abortedFirstByLast.put(end, first);
         }
@@ -103,7 +109,7 @@ final class FakeLog implements Leader {
     @Override
     public PartitionData fetch(long offset, int lastEpoch, boolean isProbe) {
         beforeFetch.accept(offset);
-        PartitionData response = new PartitionData().setHighWatermark(end);
+        PartitionData response = new PartitionData().setHighWatermark(end).setLastStableOffset(lastStableOffset);
         Map.Entry<Integer, Long> nextEpoch = epochStarts.higherEntry(lastEpoch);
         if (offset >= start && lastEpoch >= 0 && (nextEpoch == null ? end : nextEpoch.getValue()) < offset) {
             response.divergingEpoch().setEpoch(lastEpoch);

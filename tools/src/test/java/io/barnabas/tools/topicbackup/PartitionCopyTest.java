@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.RecordBatch;
 import java.io.IOException;
@@ -106,6 +107,59 @@ class PartitionCopyTest {
         backups.tombstonesSafeUntilMs = safeUntilMs;
 
         assertEquals(expected, String.join(" ", backups.values(backups.copy(log, first))));
+    }
+
+    @Test
+    void shouldContinueAfterTheLastObjectOfAnInterruptedCopy() throws Exception {
+        // Given a copy that fails after a full object and one further batch
+        int records = ChunkWriter.CHUNK_BYTES / 16;
+        log.write(new long[records]).write(1).write(1).beforeFetch = offset -> {
+            if (offset > records) {
+                throw Errors.REQUEST_TIMED_OUT.exception();
+            }
+        };
+        assertThrows(ApiException.class, () -> backups.copy(log, null));
+        backups.interrupted = backups.progress.get(0);
+        log.beforeFetch = offset -> {};
+
+        // When
+        SavedPartition saved = backups.copy(log, null);
+
+        // Then
+        assertEquals(backups.interrupted.chunks().get(0), saved.chunks().get(0));
+        assertEquals(records + 2, saved.records());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nothing, true, 0@0 1@0 2@0",
+        "retention, true, 1@0 2@0",
+        "young tombstones, true, 0@0 1@0 2@0",
+        "truncation, false, 0@0 1@1",
+        "full, false, 0@0 1@0 2@0",
+        "old tombstones, false, 0@0 1@0 2@0"
+    })
+    void shouldUseAnInterruptedCopyOnlyIfItIsStillRight(String event, boolean isUsed, String expected)
+            throws Exception {
+        // Given
+        backups.tombstoneLifeMs = event.endsWith("tombstones") ? 1_000 : -1;
+        SavedPartition first = backups.copy(log.write(1), null);
+        Chunk added = backups.copy(log.write(1), first).chunks().get(1);
+        backups.interrupted = backups.progress.get(1);
+        backups.nowMs = event.equals("old tombstones") ? 1_000 : 999;
+        backups.isFull = event.equals("full");
+        log.start = event.equals("retention") ? 1 : 0;
+        if (event.equals("truncation")) {
+            log.truncate(1).elect();
+        }
+
+        // When
+        SavedPartition second = backups.copy(log.write(1), first);
+
+        // Then
+        assertEquals(isUsed, second.chunks().contains(added));
+        assertEquals(expected, String.join(" ", backups.values(second)));
+        assertEquals(List.of(), backups.warnings);
     }
 
     @Test

@@ -122,7 +122,7 @@ class PruningTest {
     @Test
     void shouldFreeATopicOnlyWhenNoUnfinishedRunContinuesIt() throws Exception {
         String first = deleteScratchTopic().id();
-        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(first), null));
+        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(first), null, null));
 
         prune();
         assertEquals(5, objects());
@@ -138,7 +138,7 @@ class PruningTest {
         SavedPartition continued = backups.last.get("orders").partitions().get(0);
         backups.last.clear();
         backups.run(200, log);
-        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(base.id()), null));
+        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(base.id()), null, null));
         SavedPartition unfinished = backups.copy(log.write(1), continued);
         long writtenMs = backups.store.started().lastEntry().getValue().modifiedMs();
 

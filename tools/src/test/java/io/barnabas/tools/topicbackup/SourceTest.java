@@ -78,10 +78,25 @@ class SourceTest {
         List<String> failures = new ArrayList<>();
 
         try (Admin admin = Admin.create(settings)) {
-            new Source(admin, skipped).groupOffsets(failures::add);
+            new Source(admin, skipped).groupOffsets(Map.of(), failures::add);
         }
 
         assertEquals(List.of(expected, Map.of()), List.of(failures.size(), skipped));
+    }
+
+    @Test
+    void shouldListTheGroupsAgainAfterABrokerHasFailed() throws Exception {
+        serveTopic(InternalTopics.GROUP_METADATA, Errors.NONE, 1);
+        AtomicInteger listings = new AtomicInteger();
+        broker.serve(ApiKeys.LIST_GROUPS, request -> new ListGroupsResponseData()
+                .setErrorCode((listings.incrementAndGet() == 1 ? Errors.UNKNOWN_SERVER_ERROR : Errors.NONE).code()));
+        List<String> failures = new ArrayList<>();
+
+        try (Admin admin = Admin.create(settings)) {
+            new Source(admin, skipped).groupOffsets(Map.of(), failures::add);
+        }
+
+        assertEquals(List.of(), failures);
     }
 
     @ParameterizedTest

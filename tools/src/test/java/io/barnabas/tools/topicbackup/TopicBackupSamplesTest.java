@@ -62,9 +62,9 @@ class TopicBackupSamplesTest {
         SavedPartition partition = payments.partitions().get(0);
 
         // Then
-        assertEquals(new BackupStore.Marker(CLUSTER, Set.of(FIRST), null), store.marker(SECOND));
+        assertEquals(new BackupStore.Marker(CLUSTER, Set.of(FIRST), null, null), store.marker(SECOND));
         assertEquals(
-                new Run.Topic(1, 3, 231, 1799433361972L, List.of()),
+                new Run.Topic(1, 3, 231, 1799433361972L, List.of(), null),
                 run.topics().get("orders"));
         assertEquals(Map.of("orders", 1799433361972L), run.erasures());
         assertEquals(FIRST, run.topics().get("gone").accidents().get(0).lastRunBefore());

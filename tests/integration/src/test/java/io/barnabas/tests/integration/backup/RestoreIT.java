@@ -15,6 +15,7 @@ import io.barnabas.tests.integration.ExampleShell;
 import io.barnabas.tests.integration.KeyedCluster;
 import io.barnabas.tests.integration.RunningProcess;
 import io.barnabas.tests.integration.backup.Log.Entry;
+import java.io.File;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -320,10 +322,50 @@ class RestoreIT {
 
         // When the damage is verified, then the next run repairs it
         expect(1, backup.from("--verify"), "rotten-0, offsets 10 to 19");
-        expect(3, save("--topic rotten"), "rotten: objects are missing or damaged");
+        expect(3, save("--topic rotten"), "rotten: objects are missing");
         backup.assertRestores(all, clients, "rotten", "");
         expect(0, backup.from("--prune --keep 0s --execute"));
         expect(0, backup.from("--verify"));
+    }
+
+    @Test
+    void shouldReportCommittedRecordsThatAnOpenTransactionHoldsBack() {
+        clients.create("held", 1, 2, Map.of());
+        try (var open = clients.transaction(Map.of());
+                var plain = clients.producer(Map.of())) {
+            // Given
+            Clients.send(open, List.of(clients.record("held", 0, "key", "open")));
+            Clients.send(plain, List.of(clients.record("held", 0, "key", "committed")));
+
+            // When, then
+            expect(2, save("--topic held"), "behind an open transaction were NOT SAVED", "held-0");
+            expect(1, backup.from("--check --max-age 1h"), "held: none");
+            open.commitTransaction();
+        }
+        clients.awaitStable("held");
+        expect(0, save("--topic held"), "2 records");
+        expect(0, backup.from("--check --max-age 1h --metrics-file backup.prom"));
+        assertTrue(Files.exists(work.resolve("backup.prom")));
+    }
+
+    @Test
+    void shouldContinueARunThatWasKilled() {
+        // Given
+        clients.create("long", 20, 2, Map.of());
+        clients.write(PLAIN, "long", 50, IntStream.range(0, 20).toArray());
+        try (RunningProcess slow = save("--topic long --rate-limit 0.001")) {
+            Await.until("the run has a checkpoint", LIMIT, this::hasCheckpoint, slow::transcript);
+            slow.killHard();
+        }
+
+        // When, then
+        expect(0, save("--topic long"), "added 1,000 records", "interrupted runs had copied: 1-");
+        backup.assertRestores(clients.read("long"), clients, "long", "");
+    }
+
+    private boolean hasCheckpoint() {
+        File[] runs = work.resolve(Backup.FOLDER).resolve("data").toFile().listFiles();
+        return runs != null && Stream.of(runs).anyMatch(run -> new File(run, "1.json.gz").exists());
     }
 
     @Test

@@ -39,11 +39,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -126,6 +129,7 @@ class SourcesAndStoresIT {
             fill(site.clients);
 
             // When
+            expect(1, backup.save(secured, ""), "this user may see none");
             allowBob(site, ResourceType.TOPIC, TOPIC, AclOperation.READ, AclOperation.DESCRIBE_CONFIGS);
             allowBob(site, ResourceType.GROUP, Clients.GROUP, AclOperation.DESCRIBE);
             expect(0, backup.save(secured, ""));
@@ -143,6 +147,16 @@ class SourcesAndStoresIT {
 
             // Then
             assertEquals(Log.renumbered(site.clients.read(TOPIC)), site.clients.read("copy"));
+
+            // When the user can no longer see the group, then each run says so
+            var ofGroups = new ResourcePatternFilter(ResourceType.GROUP, null, PatternType.ANY);
+            get(site.clients
+                    .admin
+                    .deleteAcls(List.of(new AclBindingFilter(ofGroups, AccessControlEntryFilter.ANY)))
+                    .all());
+            for (int run = 0; run < 2; run++) {
+                expect(2, backup.save(secured, ""), "needs the permission Describe on " + Clients.GROUP);
+            }
         }
     }
 
