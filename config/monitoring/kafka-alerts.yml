@@ -428,6 +428,21 @@ groups:
             but a ZooKeeper server may need a restart. See "Certificates that expire" in docs/security.md.
           runbook_url: docs/runbook.md#kafkacertificateexpires
 
+  # kafka-backup.sh --check --metrics-file writes these metrics for the textfile collector of a node exporter.
+  - name: kafka-backup
+    rules:
+      - alert: KafkaBackupTooOld
+        expr: >-
+          count without (topic)
+          (time() - kafka_backup_complete_timestamp_seconds > ignoring (topic) group_left kafka_backup_max_age_seconds)
+        labels: {severity: warning}
+        annotations:
+          summary: "The backup in {{ $labels.store }} has no recent complete copy of {{ $value }} topics"
+          description: >-
+            Backups have stopped, or cannot save these topics, or their check has stopped. On {{ $labels.instance }},
+            run the commands kafka-backup.sh --backup and --check of the crontab by hand, and read their output.
+          runbook_url: docs/runbook.md#kafkabackuptooold
+
   # These rules also work with ZooKeeper's own Prometheus provider.
   - name: zookeeper
     rules:

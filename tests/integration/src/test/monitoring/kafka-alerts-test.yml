@@ -56,6 +56,9 @@ tests:
       - {series: 'up{job="zookeeper",instance="z2"}', values: 1+0x60}
       - {series: 'updatelatency_sum{job="zookeeper",instance="z2"}', values: 0+2000x60}
       - {series: 'updatelatency_count{job="zookeeper",instance="z2"}', values: 0+10x60}
+      - {series: 'kafka_backup_max_age_seconds{job="node",store="/b"}', values: 1800+0x60}
+      - {series: 'kafka_backup_complete_timestamp_seconds{job="node",store="/b",topic="t"}', values: 600+0x60}
+      - {series: 'kafka_backup_complete_timestamp_seconds{job="node",store="/b",topic="u"}', values: 0+0x60}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 1h
@@ -96,6 +99,7 @@ tests:
           - {labels: '{alertname="KafkaRequestThreadsBusy"}', value: 1}
           - {labels: '{alertname="KafkaNetworkThreadBusy"}', value: 1}
           - {labels: '{alertname="KafkaCertificateExpires"}', value: 1}
+          - {labels: '{alertname="KafkaBackupTooOld"}', value: 1}
           - {labels: '{alertname="ZooKeeperServerDown"}', value: 1}
           - {labels: '{alertname="ZooKeeperQuorumLost"}', value: 1}
           - {labels: '{alertname="ZooKeeperSlowRequests"}', value: 1}
@@ -142,6 +146,8 @@ tests:
       - {series: 'kafka_consumergroup_messages_without_commit{job="kafka",instance="b2",consumergroup="console-consumer-7",topic="t"}', values: 2000+10x60}
       - {series: 'kafka_consumergroup_members{job="kafka",instance="b2",consumergroup="console-consumer-7"}', values: 1+0x60}
       - {series: 'kafka_server_sharepartitionmetrics_archivingmessagecount{job="kafka",instance="b2",group="s",topic="t",partition="0"}', values: 0+0x60}
+      - {series: 'kafka_backup_max_age_seconds{job="node",store="/b"}', values: 1800+0x60}
+      - {series: 'kafka_backup_complete_timestamp_seconds{job="node",store="/b",topic="t"}', values: 0+60x60}
       # A certificate that lives for a day, and whose renewal is not due yet.
       - {series: 'kafka_certificate_expiry_timestamp_seconds{job="kafka",instance="b2",subject="CN=b2",use="listener SSL"}', values: 86400+0x60}
       - {series: 'kafka_certificate_renewal_due_timestamp_seconds{job="kafka",instance="b2",subject="CN=b2",use="listener SSL"}', values: 77760+0x60}

@@ -29,6 +29,10 @@ final class KnownTopics {
         }
     }
 
+    Set<String> names() {
+        return names;
+    }
+
     /** Returns a warning for each selected topic that is gone. */
     List<String> deleted(Predicate<String> isSelected, Set<String> existing) {
         return names.stream()

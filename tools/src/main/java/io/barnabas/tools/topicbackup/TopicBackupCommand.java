@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
         name = "kafka-backup.sh",
         description =
                 "Backs up topics to a folder or to S3, and restores them to a point in time. docs/topic-backup.md has the"
-                        + " steps. The exit code is 1 after a failure. That of --backup is 2 if its run lacks some topics or groups, and 3"
+                        + " steps. The exit code is 1 after a failure. That of --backup is 2 if its run lacks some topics, records or groups, and 3"
                         + " if it has warnings.",
         footer = {
             "# Save the new records of a topic in the current folder. Without --topic, all topics are saved",
@@ -72,6 +72,8 @@ public final class TopicBackupCommand extends AdminTool {
             } else if (options.verify) {
                 Collection<String> runs = options.run == null ? runIds(store) : List.of(chosenRun(store));
                 return new Verification(store, transfer, out).run(runs) ? SUCCESS : FAILURE;
+            } else if (options.check) {
+                return check(store) ? SUCCESS : FAILURE;
             } else if (options.list) {
                 list(store);
             } else if (options.prune) {
@@ -135,6 +137,20 @@ public final class TopicBackupCommand extends AdminTool {
                     "--list shows the runs.");
         }
         return matches.get(0);
+    }
+
+    private boolean check(BackupStore store) throws IOException {
+        long maxAgeMs = options.maxAgeMs();
+        List<Run> runs = CurrentRuns.read(store, damage -> err.println(damage.getMessage()))
+                .runs();
+        if (runs.isEmpty()) {
+            throw new TerseException(store.url() + " has no usable run of a backup.");
+        }
+        AgeCheck check = new AgeCheck(store.url(), runs, options.selection(), maxAgeMs, out);
+        if (options.metricsFile != null) {
+            check.writeMetrics(options.metricsFile);
+        }
+        return check.print(System.currentTimeMillis());
     }
 
     private void list(BackupStore store) throws IOException {

@@ -33,6 +33,7 @@ final class TopicBackupOptions {
                     "bootstrap-server to | command-config topic include exclude schemas-topic full allow-unencrypted rate-limit",
             "list", "from | topic include exclude run",
             "verify", "from | run rate-limit",
+            "check", "from max-age | topic include exclude metrics-file",
             "prune", "from keep | topic include execute",
             "restore",
                     "bootstrap-server from | command-config topic include exclude run until as group all-groups"
@@ -58,6 +59,11 @@ final class TopicBackupOptions {
             names = "--verify",
             description = "Read all objects, check their checksums, and note damage for the next --backup.")
     boolean verify;
+
+    @Option(
+            names = "--check",
+            description = "For monitoring: exit with 1 if a topic's newest complete copy is older than --max-age.")
+    boolean check;
 
     @Option(
             names = "--prune",
@@ -173,6 +179,19 @@ final class TopicBackupOptions {
             paramLabel = "TIME",
             description = "How far before the newest run --prune keeps runs, in s, m, h or d. For example, 30d.")
     String keep;
+
+    @Heading("Monitoring")
+    @Option(
+            names = "--max-age",
+            paramLabel = "TIME",
+            description = "The age that --check allows, in s, m, h or d. For example, 3h.")
+    String maxAge;
+
+    @Option(
+            names = "--metrics-file",
+            paramLabel = "FILE",
+            description = "Let --check also write this file for the textfile collector of Prometheus' node exporter.")
+    Path metricsFile;
 
     @Heading("Restore")
     @Option(
@@ -382,8 +401,16 @@ final class TopicBackupOptions {
     }
 
     long keepMs() {
-        require(keep.matches("\\d{1,9}[smhd]"), "--keep needs a number and a unit, such as 30d or 12h");
-        return Duration.parse((keep.endsWith("d") ? "P" : "PT") + keep).toMillis();
+        return durationMs("--keep", keep);
+    }
+
+    long maxAgeMs() {
+        return durationMs("--max-age", maxAge);
+    }
+
+    private static long durationMs(String option, String value) {
+        require(value.matches("\\d{1,9}[smhd]"), option + " needs a number and a unit, such as 30d or 12h");
+        return Duration.parse((value.endsWith("d") ? "P" : "PT") + value).toMillis();
     }
 
     /** Returns the replication factor of a topic in a cluster with so many brokers. */
