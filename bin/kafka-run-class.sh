@@ -234,6 +234,8 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
     # On JDK 17 only G1 maps the heap objects of the class-data archive, which saves a fifth of a command's CPU time. G1 starts
     # its threads on demand. Commands end too soon to gain from a jps entry or from the optimizing compiler. Only the performance
     # tests and the backup of topics keep that compiler.
+    # G1 would fill most of the backup's heap with garbage, whereas the serial collector grows the heap only for live objects.
+    [[ -n $collector && $class = *.TopicBackupCommand ]] && collector=-XX:+UseSerialGC
     KAFKA_JVM_PERFORMANCE_OPTS="$collector -XX:-UsePerfData"
     case $class in *Performance | *.TopicBackupCommand) ;; *) KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:TieredStopAtLevel=1" ;; esac
   else

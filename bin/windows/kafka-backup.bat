@@ -1,4 +1,4 @@
 @echo off
 setlocal
-set "BARNABAS_HEAP=-Xmx1G"
+set "BARNABAS_HEAP=-Xms64M -Xmx1G"
 "%~dp0kafka-run-class.bat" io.barnabas.tools.topicbackup.TopicBackupCommand %*

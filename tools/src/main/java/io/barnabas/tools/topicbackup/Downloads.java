@@ -17,7 +17,8 @@ import java.util.function.ToIntFunction;
 
 /** Hides the latency of the store by reading objects before they are needed. Thread-safe. */
 final class Downloads implements Closeable {
-    static final int IN_FLIGHT = 16;
+    /** More than 16, so that 16 are on their way while other threads sign a request or parse a response. */
+    static final int IN_FLIGHT = 24;
 
     /** The limit for the objects that all callers together have requested, and not yet consumed. */
     private static final int MAX_BYTES = 64 << 20;

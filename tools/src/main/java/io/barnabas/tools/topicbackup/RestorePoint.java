@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,23 +140,44 @@ final class RestorePoint {
 
     private void addLaterRecords() throws IOException, InterruptedException {
         Growing schemas = topics.get(main.schemasTopic());
-        for (Run run : laterRuns) {
-            List<Growing> open = topics.values().stream()
-                    .filter(topic -> topic != schemas && topic.continuesIn(run))
-                    .toList();
-            Map<String, SavedTopic> index = open.isEmpty() ? Map.of() : store.topics(run.id());
-            for (Growing topic : open) {
-                if (topic.extend(run, index.get(topic.name), untilMs)) {
-                    newestUsed = Collections.max(List.of(newestUsed, run.id()), Run.ORDER);
-                }
-            }
-        }
+        List<Growing> others =
+                topics.values().stream().filter(topic -> topic != schemas).toList();
+        extend(others, laterRuns, untilMs);
         // A record's timestamp can be older than its schema. So the schemas reach as far as any run that supplies
         // records.
-        for (Run run : laterRuns) {
-            if (schemas != null && schemas.continuesIn(run) && Run.ORDER.compare(run.id(), newestUsed) <= 0) {
-                schemas.extend(run, store.topics(run.id()).get(schemas.name), NO_CUT);
+        if (schemas != null) {
+            extend(
+                    List.of(schemas),
+                    laterRuns.stream()
+                            .filter(run -> Run.ORDER.compare(run.id(), newestUsed) <= 0)
+                            .toList(),
+                    NO_CUT);
+        }
+    }
+
+    private void extend(List<Growing> growing, List<Run> later, long cutMs) throws IOException {
+        // A busy topic ends in the first run, but a quiet one needs the indexes of all runs. So each step reads twice
+        // as many.
+        Iterator<Run> left = later.iterator();
+        for (int step = 1; left.hasNext(); step *= 2) {
+            Map<String, Run> wanted = new LinkedHashMap<>();
+            while (left.hasNext() && wanted.size() < step) {
+                Run run = left.next();
+                if (growing.stream().anyMatch(topic -> topic.continuesIn(run))) {
+                    wanted.put(run.id(), run);
+                }
             }
+            store.topics(wanted.keySet(), (id, response) -> {
+                Run run = wanted.get(id);
+                List<Growing> open =
+                        growing.stream().filter(topic -> topic.continuesIn(run)).toList();
+                Map<String, SavedTopic> index = open.isEmpty() ? Map.of() : response.get();
+                for (Growing topic : open) {
+                    if (topic.extend(run, index.get(topic.name), cutMs)) {
+                        newestUsed = Collections.max(List.of(newestUsed, id), Run.ORDER);
+                    }
+                }
+            });
         }
     }
 

@@ -62,7 +62,7 @@ public final class TopicBackupCommand extends AdminTool {
         Transfer transfer = new Transfer(
                 isOnTerminal ? err : null,
                 options.rateLimit == null ? 0 : options.rateLimit * 1e6,
-                options.backup ? Transfer.WRITING_THREADS : Downloads.IN_FLIGHT);
+                options.backup ? Transfer.WRITING_THREADS : Transfer.READING_THREADS);
         try (BackupStore store = openStore()) {
             if (options.backup) {
                 Map<String, String> settings = clientSettings();

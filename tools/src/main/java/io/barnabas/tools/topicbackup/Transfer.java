@@ -22,6 +22,9 @@ final class Transfer {
     /** Each thread of a backup holds the object that it writes, so this bounds the heap. */
     static final int WRITING_THREADS = 4;
 
+    /** The other actions share the memory of {@link Downloads}. */
+    static final int READING_THREADS = 16;
+
     private static final long REDRAW_MS = 250;
 
     private final int maxThreads;
