@@ -64,7 +64,7 @@ final class Download extends BulkStream {
         }
     }
 
-    /** The SDK's close would download the rest to keep the connection, and Apache's broker always asks for a whole segment. */
+    /** The SDK's close would download the rest, and Apache's broker always asks for a whole segment. */
     @Override
     public void close() throws IOException {
         if (hasEnded) {

@@ -10,8 +10,8 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -34,7 +34,7 @@ final class BackupReport extends Report {
     final SortedMap<TopicPartition, OpenTransaction> transactions = new ConcurrentSkipListMap<>();
 
     /** The interrupted runs whose objects this run uses. */
-    final SortedSet<String> resumedRuns = new TreeSet<>(Run.ORDER);
+    final Set<String> resumedRuns = new TreeSet<>(Run.ORDER);
 
     final List<String> warnings = new ArrayList<>();
     final List<String> groupFailures = new ArrayList<>();

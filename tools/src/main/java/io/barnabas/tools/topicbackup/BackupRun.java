@@ -56,12 +56,6 @@ final class BackupRun {
         Set<String> unselected = known.unselected(this::isSelected);
         // Only a copy that begins after the end of an erasure is free of its records.
         Source.Erasures erasures = Source.erasures(admin);
-        SortedMap<String, TopicDescription> topics = source.describe(names);
-        // Groups come before the end offsets, so that no group has committed a record that this run lacks.
-        var groups =
-                source.groupOffsets(options.full ? Map.of() : bases.groupOffsets(topics), report.groupFailures::add);
-        // Schemas come last, so that the run has the schema of each of its records.
-        TopicDescription schemas = topics.remove(options.schemasTopic);
         TopicCopies copies = new TopicCopies(
                 options,
                 store,
@@ -70,15 +64,8 @@ final class BackupRun {
                 bases,
                 report,
                 new TopicCopies.Start(id, startedMs, erasures));
-        CutCheck.Outcome copied;
-        try (var transactions = new LiveCutSource(admin, clientSettings, transfer, topics.values())) {
-            CutSearch.Result found = new CutSearch(transactions, groups, () -> System.nanoTime() / 1_000_000).run();
-            copied = new CutCheck(transactions, found).apply(copies.copy(source.survey(topics), groups));
-        }
-        List<SavedTopic> saved = new ArrayList<>(copied.topics());
-        if (schemas != null) {
-            saved.addAll(copies.copy(source.survey(new TreeMap<>(Map.of(schemas.name(), schemas))), groups));
-        }
+        CutCheck.Outcome copied = copy(names, copies);
+        List<SavedTopic> saved = copied.topics();
         if (saved.isEmpty() && !report.skipped.isEmpty()) {
             copies.writeCheckpoint();
             throw report.nothingSaved();
@@ -110,6 +97,26 @@ final class BackupRun {
                 saved,
                 added.stream().mapToLong(Chunk::records).sum());
         return report.exitCode();
+    }
+
+    private CutCheck.Outcome copy(Set<String> names, TopicCopies copies)
+            throws IOException, ExecutionException, InterruptedException {
+        SortedMap<String, TopicDescription> topics = source.describe(names);
+        // Groups come before the end offsets, so that no group has committed a record that this run lacks.
+        var groups =
+                source.groupOffsets(options.full ? Map.of() : bases.groupOffsets(topics), report.groupFailures::add);
+        // Schemas come last, so that the run has the schema of each of its records.
+        TopicDescription schemas = topics.remove(options.schemasTopic);
+        CutCheck.Outcome copied;
+        try (var transactions = new LiveCutSource(admin, clientSettings, transfer, topics.values())) {
+            CutSearch.Result found = new CutSearch(transactions, groups, () -> System.nanoTime() / 1_000_000).run();
+            copied = new CutCheck(transactions, found).apply(copies.copy(source.survey(topics), groups));
+        }
+        List<SavedTopic> saved = new ArrayList<>(copied.topics());
+        if (schemas != null) {
+            saved.addAll(copies.copy(source.survey(new TreeMap<>(Map.of(schemas.name(), schemas))), groups));
+        }
+        return new CutCheck.Outcome(saved, copied.cut());
     }
 
     private boolean isSelected(String topic) {

@@ -1,6 +1,5 @@
 package io.barnabas.tools.topicbackup;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.common.Durations;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.fetch.CommittedFilter;
@@ -10,6 +9,7 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.log.epoch.EpochEntry;
+import io.barnabas.tools.topicbackup.Checkpoint.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -79,19 +79,6 @@ final class PartitionCopy {
             boolean isFull,
             long tombstonesSafeUntilMs,
             long tombstoneLifeMs) {}
-
-    /**
-     * A copy so far. Its chunks have all committed records from the start to the position of the history.
-     *
-     * @param isIncremental whether they begin with those of a finished run
-     * @param tombstonesSafeUntilMs the time until which compaction keeps all tombstones for these records
-     */
-    record Progress(
-            @JsonProperty("start") long start,
-            @JsonProperty("chunks") List<Chunk> chunks,
-            @JsonProperty("history") SavedPartition.History history,
-            @JsonProperty("isIncremental") boolean isIncremental,
-            @JsonProperty("tombstonesSafeUntilMs") long tombstonesSafeUntilMs) {}
 
     /** Learns of each object that is stored. */
     @FunctionalInterface

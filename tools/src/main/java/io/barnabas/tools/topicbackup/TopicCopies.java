@@ -78,36 +78,18 @@ final class TopicCopies {
         Map<TopicPartition, SavedPartition> results = new ConcurrentHashMap<>();
         Supplier<LeaderClient> clients = LeaderClient.factory(clientSettings, "", byName.keySet());
         transfer.forEach("partitions", jobs, clients, skippingFailures((job, client) -> {
-            SavedTopic topic = byName.get(job.name().topic()).topic();
-            PartitionCopy copy = new PartitionCopy(
-                    job,
-                    new RetryingLeader(client, job.name(), Uuid.fromString(topic.id())),
-                    () -> new ChunkWriter(store, start.id(), objects),
-                    transfer,
-                    System::currentTimeMillis,
-                    progress -> {
-                        checkpoints.put(
-                                new Checkpoint.Entry(topic.name(), job.name().partition(), originOf(topic), progress));
-                        checkpoints.writeIfDue();
-                    });
+            PartitionCopy copy = copyOf(job, byName.get(job.name().topic()).topic(), client);
             results.put(job.name(), copy.run());
             copies.put(job.name(), copy);
         }));
         // This comes after all copies, so that short transactions have ended.
         jobs.removeIf(job -> !results.containsKey(job.name())
                 || results.get(job.name()).end()
-                        >= byName.get(job.name().topic())
-                                .highWatermarks()
-                                .get(job.name().partition()));
-        transfer.forEach(
-                "open transactions",
-                jobs,
-                clients,
-                skippingFailures((job, client) -> examineEnd(
-                        job,
-                        byName.get(job.name().topic()),
-                        results.get(job.name()).end(),
-                        client)));
+                        >= highWatermark(job, byName.get(job.name().topic())));
+        transfer.forEach("open transactions", jobs, clients, skippingFailures((job, client) -> {
+            long end = results.get(job.name()).end();
+            examineEnd(job, byName.get(job.name().topic()), end, client);
+        }));
         List<SavedTopic> saved = new ArrayList<>();
         for (Source.LiveTopic live : topics) {
             String name = live.topic().name();
@@ -125,6 +107,24 @@ final class TopicCopies {
             }
         }
         return saved;
+    }
+
+    private PartitionCopy copyOf(PartitionCopy.Job job, SavedTopic topic, LeaderClient client) {
+        return new PartitionCopy(
+                job,
+                new RetryingLeader(client, job.name(), Uuid.fromString(topic.id())),
+                () -> new ChunkWriter(store, start.id(), objects),
+                transfer,
+                System::currentTimeMillis,
+                progress -> {
+                    checkpoints.put(
+                            new Checkpoint.Entry(topic.name(), job.name().partition(), originOf(topic), progress));
+                    checkpoints.writeIfDue();
+                });
+    }
+
+    private static long highWatermark(PartitionCopy.Job job, Source.LiveTopic live) {
+        return live.highWatermarks().get(job.name().partition());
     }
 
     /** Makes the failure of a partition cost only its topic. */
@@ -158,7 +158,7 @@ final class TopicCopies {
                 OpenTransaction.at(
                         new RetryingLeader(client, uncommitted),
                         end,
-                        live.highWatermarks().get(job.name().partition()),
+                        highWatermark(job, live),
                         end
                                 == (job.previous() == null
                                         ? job.start()

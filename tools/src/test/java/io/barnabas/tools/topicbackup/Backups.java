@@ -36,12 +36,12 @@ final class Backups {
     long tombstonesSafeUntilMs = Long.MAX_VALUE;
     long tombstoneLifeMs = -1;
     List<String> warnings;
-    PartitionCopy.Progress interrupted;
+    Checkpoint.Progress interrupted;
     boolean isFull;
     long nowMs;
 
     /** What the copies have reported so far. */
-    final List<PartitionCopy.Progress> progress = new ArrayList<>();
+    final List<Checkpoint.Progress> progress = new ArrayList<>();
 
     private final AtomicLong objects = new AtomicLong();
 
