@@ -4,6 +4,7 @@ import io.barnabas.clients.admin.ProducerState;
 import io.barnabas.clients.admin.TransactionState;
 import io.barnabas.common.TopicPartition;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -104,11 +105,12 @@ final class CutSearch {
         Map<TopicPartition, Long> ends = source.highWatermarks();
         Map<Long, TransactionState> states = source.states(
                 before.values().stream().flatMap(each -> each.keySet().stream()).collect(Collectors.toSet()));
-        boolean isUnchanged = before.equals(producers());
+        Map<TopicPartition, Map<Long, ProducerState>> after = producers();
+        boolean isUnchanged = before.equals(after) || haveOnlyGrown(before, after);
         Map<TopicPartition, Map<Long, Long>> open = new HashMap<>();
         boolean isEnding = states.containsValue(TransactionState.PREPARE_COMMIT);
         String unexplained = null;
-        for (var partition : before.entrySet()) {
+        for (var partition : (isUnchanged ? after : before).entrySet()) {
             for (ProducerState producer : partition.getValue().values()) {
                 long start = producer.currentTransactionStartOffset();
                 TransactionState state = states.get(producer.producerId());
@@ -138,6 +140,43 @@ final class CutSearch {
             }
         }
         return new Moment(ends, open, offsets);
+    }
+
+    /**
+     * Whether the only change is that open transactions have written to further partitions. Busy producers do that all
+     * the time, so hardly any attempt would succeed without this exception.
+     */
+    private boolean haveOnlyGrown(
+            Map<TopicPartition, Map<Long, ProducerState>> before, Map<TopicPartition, Map<Long, ProducerState>> after)
+            throws InterruptedException {
+        Set<Long> grown = new HashSet<>();
+        for (var partition : after.entrySet()) {
+            Map<Long, ProducerState> earlier = before.get(partition.getKey());
+            for (ProducerState now : partition.getValue().values()) {
+                ProducerState old = earlier.get(now.producerId());
+                if (!now.equals(old)) {
+                    if (!isOpen(now) || isOpen(old)) {
+                        return false;
+                    }
+                    grown.add(now.producerId());
+                }
+            }
+            if (!partition.getValue().keySet().containsAll(earlier.keySet())) {
+                return false;
+            }
+        }
+        // The new records could belong to the producer's next transaction, unless the old one is open even now.
+        producers()
+                .forEach((partition, last) -> last.forEach((id, state) -> {
+                    if (isOpen(state) && state.equals(before.get(partition).get(id))) {
+                        grown.remove(id);
+                    }
+                }));
+        return grown.isEmpty();
+    }
+
+    private static boolean isOpen(ProducerState producer) {
+        return producer != null && producer.currentTransactionStartOffset() >= 0;
     }
 
     private Moment failed(String reason) {

@@ -18,8 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -32,7 +30,7 @@ final class RestorePoint {
     private final BackupStore store;
     private final List<Run> runs;
     private final long untilMs;
-    private final SortedMap<String, Growing> topics = new TreeMap<>();
+    private final Map<String, Growing> topics = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
 
     /** The keys of the damaged objects that are left out. */
@@ -94,7 +92,7 @@ final class RestorePoint {
                 .filter(run -> untilMs != NO_CUT && (ended.isEmpty() || Run.ORDER.compare(run.id(), main.id()) > 0))
                 .toList();
         Optional<Run> next = laterRuns.stream().findFirst();
-        SortedSet<String> names = new TreeSet<>(selection.named());
+        Set<String> names = new TreeSet<>(selection.named());
         names.addAll(main.topics().keySet());
         names.addAll(main.skipped().keySet());
         if (chosen == null) {

@@ -127,6 +127,13 @@ final class FakeTransactions implements CutSource {
         while (random.nextDouble() < activity) {
             step(random.nextInt(steps.size()));
         }
+        // Now and then a broker responds so late that a producer gets through a whole transaction.
+        if (random.nextDouble() < activity / 10) {
+            int producer = random.nextInt(steps.size());
+            for (int left = random.nextInt(16); left > 0; left--) {
+                step(producer);
+            }
+        }
     }
 
     long nowMs() {
