@@ -345,6 +345,15 @@ final class BackupStore implements Closeable {
                 (chunk, object) -> ChunkReader.read(chunk, object.get(), consumer));
     }
 
+    /** Reads the batches of a partition that a restore writes. */
+    void readUpToCut(SavedPartition partition, ChunkReader.BatchConsumer consumer) throws IOException {
+        read(partition.chunks(), batch -> {
+            if (partition.cut() == null || partition.cut().has(batch)) {
+                consumer.accept(batch);
+            }
+        });
+    }
+
     private byte[] load(Chunk chunk) throws IOException {
         byte[] stored = new byte[chunk.storedBytes()];
         try (InputStream in = objects.get(chunk.key(), 0, stored.length + 1L)) {

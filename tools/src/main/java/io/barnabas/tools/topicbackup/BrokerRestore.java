@@ -160,7 +160,7 @@ final class BrokerRestore {
         PlatformFiles.deleteTree(folder);
         Files.createDirectory(folder);
         try (LogWriter writer = new LogWriter(folder, log.topic(), log.saved().start())) {
-            log.saved().read(store, batch -> {
+            store.readUpToCut(log.saved(), batch -> {
                 transfer.count(batch.sizeInBytes());
                 writer.add(batch);
             });

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import io.barnabas.cli.BaseCommand;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.AlterConfigOp;
 import io.barnabas.clients.admin.AlterConfigsOptions;
@@ -114,7 +115,7 @@ final class FreezeEnd extends Report {
                                     + Quantities.count(endings.size(), "topic")
                                     + ". To keep old records, set a longer retention.ms first, which then stays.");
         }
-        return leftOut.isEmpty() ? TopicBackupCommand.SUCCESS : BackupReport.INCOMPLETE;
+        return leftOut.isEmpty() ? BaseCommand.SUCCESS : BackupReport.INCOMPLETE;
     }
 
     private static String setting(Ending ending, String name) {

@@ -76,7 +76,7 @@ final class PartitionRestore {
     Map<String, OffsetAndMetadata> run() throws IOException, InterruptedException {
         saved.groups().values().forEach(commit -> commitsAhead.add(commit.offset()));
         existing = leader.settledEnd();
-        saved.read(store, source -> {
+        store.readUpToCut(saved, source -> {
             transfer.count(source.sizeInBytes());
             for (Iterator<Record> records = source.iterator(buffers); records.hasNext(); ) {
                 add(records.next(), source.compressionType());

@@ -16,6 +16,7 @@ final class RunClock {
     private final BackupStore store;
     private final long untilMs;
 
+    /** @param untilMs the largest long if there is no point in time */
     RunClock(BackupStore store, long untilMs) {
         this.store = store;
         this.untilMs = untilMs;
@@ -25,15 +26,17 @@ final class RunClock {
     List<Run> endedBefore(List<Run> runs, Predicate<String> isSelected, Consumer<String> notes) throws IOException {
         List<Run> ended = runs.stream().filter(run -> run.endedMs() <= untilMs).toList();
         List<String> late = new ArrayList<>();
-        while (untilMs != RestorePoint.NO_CUT && !ended.isEmpty()) {
+        while (untilMs < Long.MAX_VALUE && !ended.isEmpty()) {
             Run last = ended.get(ended.size() - 1);
             List<SavedTopic> topics = store.topics(last.id()).values().stream()
                     .filter(topic -> last.has(topic.name()) && isSelected.test(topic.name()))
                     .filter(topic -> !topic.name().equals(last.schemasTopic()))
                     .toList();
             if (!isLate(last, topics, runs)) {
-                List<String> withLater = RestorePoint.names(
-                        topics, topic -> topic.chunks().stream().anyMatch(chunk -> chunk.maxTimestamp() > untilMs));
+                List<String> withLater = topics.stream()
+                        .filter(topic -> topic.chunks().stream().anyMatch(chunk -> chunk.maxTimestamp() > untilMs))
+                        .map(SavedTopic::name)
+                        .toList();
                 if (!withLater.isEmpty()) {
                     notes.accept("RECORDS WITH TIMESTAMPS AFTER --until ARE RESTORED, because run " + last.id()
                             + " ended before that time and has them: " + Report.some(withLater)

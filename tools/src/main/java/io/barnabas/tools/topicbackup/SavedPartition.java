@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.log.epoch.EpochEntry;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -84,15 +83,6 @@ record SavedPartition(
 
     SavedPartition withCut(Cut otherCut) {
         return new SavedPartition(start, end, chunks, history, groups, otherCut);
-    }
-
-    /** Reads the batches that a restore writes. */
-    void read(BackupStore store, ChunkReader.BatchConsumer consumer) throws IOException {
-        store.read(chunks, batch -> {
-            if (cut == null || cut.has(batch)) {
-                consumer.accept(batch);
-            }
-        });
     }
 
     long records() {

@@ -76,8 +76,7 @@ final class Confirmation extends Report {
             out.println("Left out: " + Quantities.count(lost, "topic") + " with lost settings."
                     + " Set them with kafka-configs.sh, also cleanup.policy=compact for _schemas, Connect's topics and"
                     + " changelogs. Then name the topics with --topic, or add --accept-defaults.");
-            out.println(
-                    "For a topic of kafka-backup.sh --restore, use the kafka-configs.sh command of that restore instead.");
+            out.println("For a topic of kafka-backup.sh --restore, use kafka-backup.sh --end-freeze instead.");
         }
         if (!execute || chosen.size() < frozen.size()) {
             out.println("A retention that you set or remove with kafka-configs.sh applies at once.");

@@ -73,7 +73,7 @@ class RestoreCutTest {
 
     private List<String> values(String topic) throws IOException {
         List<RecordBatch> batches = new ArrayList<>();
-        planned(topic).read(backups.store, batches::add);
+        backups.store.readUpToCut(planned(topic), batches::add);
         return FakeLog.values(batches);
     }
 
