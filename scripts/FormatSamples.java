@@ -36,7 +36,7 @@ class FormatSamples {
     public static void main(String[] args) throws Exception {
         org.apache.log4j.LogManager.getLoggerRepository().setThreshold("OFF");
         switch (args[0]) {
-            case "abort" -> abort(args[1], args[2]);
+            case "abort", "commit-soon", "leave-open" -> transaction(args[0], args[1], args[2]);
             case "znodes" -> znodes(args[1], List.of(args).subList(2, args.length));
             case "rare-znodes" -> rareZnodes();
             case "rare-files" -> rareFiles(Path.of(args[1]));
@@ -44,13 +44,23 @@ class FormatSamples {
         }
     }
 
-    private static void abort(String broker, String topic) {
+    private static void transaction(String end, String broker, String topic) throws InterruptedException {
         var settings = Map.of("bootstrap.servers", broker, "transactional.id", "samples");
         io.barnabas.clients.serialization.Serializer<String> text = (name, value) -> value.getBytes(UTF_8);
         try (var producer = new Producer<>(settings, text, text)) {
             producer.initTransactions();
+            // A backup that runs meanwhile has its cut in the middle of one of these transactions.
+            for (int i = 0; end.equals("commit-soon") && i < 20; i++) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>(topic, "t" + i, "committed")).join();
+                Thread.sleep(500);
+                producer.commitTransaction();
+            }
             producer.beginTransaction();
             producer.send(new ProducerRecord<>(topic, "p4", "aborted")).join();
+            if (end.equals("leave-open")) {
+                Runtime.getRuntime().halt(0);
+            }
             producer.abortTransaction();
         }
     }
