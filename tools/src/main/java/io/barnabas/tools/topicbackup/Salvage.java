@@ -55,7 +55,10 @@ final class Salvage {
                 String loss = offsets + ", with " + Quantities.count(chunk.records(), "record") + ": "
                         + store.damage().get(chunk.key()) + risk;
                 if (options.skipDamagedIn.contains(topic.name()) || (options.skipDamaged && risk.isEmpty())) {
-                    point.leaveOut(chunk, "LOST: " + loss);
+                    point.leaveOut(
+                            chunk,
+                            "LOST: " + loss
+                                    + (topic.hasTransactions() ? " This can split transactions, even at a cut." : ""));
                 } else {
                     refusals.add(loss);
                     missingOptions.add(risk.isEmpty() ? "--skip-damaged" : "--skip-damaged-in " + topic.name());
