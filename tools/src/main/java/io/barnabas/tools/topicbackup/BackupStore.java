@@ -285,6 +285,10 @@ final class BackupStore implements Closeable {
         objects.put(key, bytes.length, () -> new ByteArrayInputStream(bytes));
     }
 
+    void put(Chunk chunk, ObjectStore.Content content) throws IOException {
+        objects.put(chunk.key(), chunk.storedBytes(), content);
+    }
+
     void delete(String key) throws IOException {
         objects.delete(key);
     }
@@ -386,7 +390,7 @@ final class BackupStore implements Closeable {
         return Collections.unmodifiableMap(damage);
     }
 
-    static long checksum(byte[] bytes) {
+    private static long checksum(byte[] bytes) {
         CRC32C checksum = new CRC32C();
         checksum.update(bytes);
         return checksum.getValue();

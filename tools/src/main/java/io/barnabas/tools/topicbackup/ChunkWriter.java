@@ -2,7 +2,6 @@ package io.barnabas.tools.topicbackup;
 
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.compression.Zstd;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,7 +22,7 @@ final class ChunkWriter implements Closeable {
     private final String run;
     private final AtomicLong numbers;
     private final List<Chunk> chunks = new ArrayList<>();
-    private final ByteArrayOutputStream stored = new ByteArrayOutputStream();
+    private ObjectBuffer stored = new ObjectBuffer();
 
     /** Null while the next object has no batch. */
     private OutputStream compressor;
@@ -75,9 +74,6 @@ final class ChunkWriter implements Closeable {
     private void flush() throws IOException {
         if (compressor != null) {
             close();
-            byte[] object = stored.toByteArray();
-            stored.reset();
-            long checksum = BackupStore.checksum(object);
             Chunk chunk = new Chunk(
                     run,
                     numbers.incrementAndGet(),
@@ -87,9 +83,10 @@ final class ChunkWriter implements Closeable {
                     bytes,
                     maxTimestamp,
                     bytes,
-                    object.length,
-                    checksum);
-            store.put(chunk.key(), object);
+                    stored.size(),
+                    stored.checksum());
+            store.put(chunk, stored::open);
+            stored = new ObjectBuffer();
             chunks.add(chunk);
         }
     }

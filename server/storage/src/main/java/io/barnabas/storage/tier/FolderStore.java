@@ -208,7 +208,9 @@ final class FolderStore implements ObjectStore {
             if (position == end) {
                 return -1;
             }
-            int read = file.read(ByteBuffer.wrap(target, offset, (int) Math.min(length, end - position)), position);
+            // The JDK keeps a native buffer of the size of each thread's largest read.
+            int size = (int) Math.min(Math.min(length, BUFFER_BYTES), end - position);
+            int read = file.read(ByteBuffer.wrap(target, offset, size), position);
             position += Math.max(read, 0);
             return read;
         }
