@@ -139,7 +139,7 @@ final class Verification extends Report {
         try {
             Damage.note(store, losses.stream().map(Loss::chunk).toList());
         } catch (IOException e) {
-            advice = "Could not note this for the next --backup, so run that with --full. " + e.getMessage();
+            advice = "Could not write a note for the next --backup into the store, so run that with --full.";
         }
         out.println();
         out.println(

@@ -35,7 +35,7 @@ class DamageTest {
 
     /** Saves the offsets 0 to 5 in three objects, with the timestamps 10 to 60. Returns the middle one. */
     private Chunk save(String topic) throws Exception {
-        for (int run = 1; run <= 3; run++) {
+        for (long run = 1; run <= 3; run++) {
             backups.run(run * 20 + 5, Map.of(topic, List.of(log.write(run * 20 - 10, run * 20))));
         }
         return backups.last.get(topic).chunks().get(1);
