@@ -24,6 +24,9 @@ public record Samples(String commit) {
     /** Adds the registry's stated GUIDs, and its reservations of ids and GUIDs. */
     public static final Samples THIRD = new Samples("9f708f156");
 
+    /** Adds version 2 of the topic backup: cuts, checkpoints, spare copies, notes of damage and partly pruned runs. */
+    public static final Samples FOURTH = new Samples("434187b5b");
+
     public static List<Samples> all() throws IOException {
         try (Stream<Path> files = Files.list(folder())) {
             return files.filter(Files::isDirectory)
