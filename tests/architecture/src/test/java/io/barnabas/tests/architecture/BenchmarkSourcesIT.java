@@ -44,7 +44,8 @@ class BenchmarkSourcesIT {
     /** The modules whose jars the benchmark's Python puts on the class path of a program. */
     private static List<String> modules(String program) {
         return switch (program) {
-            case "PlannerTime.java", "StoppedZnodes.java", "StubBrokers.java", SAMPLES -> List.of(OURS);
+            case "BackupHistory.java", "PlannerTime.java", "StoppedZnodes.java", "StubBrokers.java", SAMPLES ->
+                List.of(OURS);
             case "ClientLoad.java" -> List.of(OURS, KAFKA_3);
             case "ConsumerGroupLoad.java", "ShareGroupLoad.java", "TransactionLoad.java" -> List.of(KAFKA_4);
             default -> List.of(KAFKA_3);
