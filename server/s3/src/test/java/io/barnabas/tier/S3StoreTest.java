@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -20,11 +21,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -37,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -99,6 +105,7 @@ class S3StoreTest {
         "400, ExpiredToken, Renew AWS_SESSION_TOKEN",
         "403, RequestTimeTooSkewed, Synchronize both with NTP",
         "403, AccessDenied, allow them s3:ListBucket",
+        "403, InvalidObjectState, in an archive storage class",
         "400, Unheard, responds with Unheard"
     })
     void shouldNameCauseAndCureButNoSecret(int status, String code, String expected) {
@@ -111,6 +118,120 @@ class S3StoreTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "role, , STS has refused the role (HTTP 403)",
+        "none, config, STS has refused the role (HTTP 403)",
+        "none, missing, the web identity gives no credentials (java.nio.file.NoSuchFileException",
+        "orphan, , the AWS profile gives no credentials",
+        "none, , there are no credentials"
+    })
+    void shouldNameTheSourceOfCredentialsThatFails(
+            String profile, String tokenFile, String expected, @TempDir Path folder) throws IOException {
+        // Given
+        assumeTrue(
+                System.getenv().keySet().stream()
+                        .noneMatch(name -> name.matches("AWS_(ACCESS|WEB|CONTAINER|ENDPOINT).*")),
+                "the environment has settings that the SDK would prefer");
+        Path config = Files.writeString(
+                folder.resolve("config"),
+                """
+                [profile keys]
+                aws_access_key_id=swordfish
+                aws_secret_access_key=swordfish
+                [profile role]
+                role_arn=arn:aws:iam::123456789012:role/backup
+                source_profile=keys
+                [profile orphan]
+                role_arn=arn:aws:iam::123456789012:role/backup
+                source_profile=deleted
+                """);
+        Properties before = (Properties) System.getProperties().clone();
+        clearCredentials();
+        System.getProperties()
+                .putAll(Map.of(
+                        "aws.disableEc2Metadata",
+                        "true",
+                        "aws.endpointUrl",
+                        endpoint,
+                        "aws.region",
+                        "eu-west-1",
+                        "aws.configFile",
+                        config.toString(),
+                        "aws.sharedCredentialsFile",
+                        folder.resolve("missing").toString(),
+                        "aws.roleArn",
+                        "arn:aws:iam::123456789012:role/backup",
+                        "aws.profile",
+                        profile));
+        if (tokenFile != null) {
+            System.setProperty(
+                    "aws.webIdentityTokenFile", folder.resolve(tokenFile).toString());
+        }
+        try (ObjectStore store = serve(LONG_TIMEOUT, request -> refuse(request, 403, "AccessDenied"))) {
+            // When
+            String message = assertThrows(IOException.class, () -> store.list("a/", entry -> {}))
+                    .getMessage();
+
+            // Then
+            assertTrue(message.contains(expected) && !message.contains("swordfish"), message);
+        } finally {
+            System.setProperties(before);
+        }
+    }
+
+    @Test
+    void shouldNameAMissingPermissionOnTheKmsKey() {
+        String error = "<Error><Code>AccessDenied</Code><Message>User: swordfish is not authorized to perform:"
+                + " kms:GenerateDataKey on resource: swordfish</Message></Error>";
+        try (ObjectStore store = serve(LONG_TIMEOUT, request -> respond(request, 403, error))) {
+            String message = assertThrows(IOException.class, () -> store.put("key", 1, () -> zeros(1)))
+                    .getMessage();
+
+            assertTrue(message.endsWith("allow them kms:GenerateDataKey on the bucket's KMS key."), message);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STANDARD, false", "GLACIER_IR, false", "GLACIER, true", "DEEP_ARCHIVE, true"})
+    void shouldListWhetherAnObjectIsArchived(String storageClass, boolean isArchived) throws IOException {
+        String listing = "<ListBucketResult><Contents><Key>prefix/a/b</Key><Size>3</Size>"
+                + "<LastModified>1970-01-01T00:00:01Z</LastModified><StorageClass>" + storageClass
+                + "</StorageClass></Contents></ListBucketResult>";
+        List<ObjectStore.Entry> entries = new ArrayList<>();
+        try (ObjectStore store = serve(LONG_TIMEOUT, request -> respond(request, 200, listing))) {
+            store.list("a/", entries::add);
+        }
+
+        assertEquals(List.of(new ObjectStore.Entry("a/b", 3, 1_000, isArchived)), entries);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, SlowDown, 45", "500, InternalError, 45", "403, AccessDenied, 1"})
+    void shouldRetryLongOnlyWhatMayPass(int status, String code, int attempts) {
+        try (ObjectStore store = serveWithLongRetries(request -> refuse(request, status, code))) {
+            assertThrows(IOException.class, () -> store.put("key", 1, () -> zeros(1)));
+        }
+
+        assertEquals(attempts, requests.size());
+    }
+
+    @Test
+    void shouldContinueADownloadThatBreaks() throws IOException {
+        String object = "abcdefgh";
+        try (ObjectStore store = serveWithLongRetries(request -> {
+                    int first = request.getRequestHeaders().getFirst("Range").charAt("bytes=".length()) - '0';
+                    request.sendResponseHeaders(206, object.length() - first);
+                    request.getResponseBody()
+                            .write(object.substring(first, first + 2).getBytes(UTF_8));
+                    request.getResponseBody().flush();
+                    request.close();
+                });
+                InputStream in = store.get("key", 2, 100)) {
+            assertEquals("cdefgh", new String(in.readAllBytes(), UTF_8));
+        }
+    }
+
     @Test
     void shouldTellAMissingObjectFromAShortOne() throws IOException {
         try (ObjectStore store = serve(LONG_TIMEOUT, request -> {
@@ -120,6 +241,22 @@ class S3StoreTest {
             assertThrows(NoSuchFileException.class, () -> store.get("missing", 0, 1));
             store.delete("missing");
             assertEquals(-1, store.get("short", 5, 1).read());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void shouldNoticeADeletionThatOnlyHidesAVersion(boolean isVersioned) throws IOException {
+        try (ObjectStore store = serve(LONG_TIMEOUT, request -> {
+            if (isVersioned) {
+                request.getResponseHeaders().set("x-amz-delete-marker", "true");
+            }
+            request.sendResponseHeaders(204, -1);
+        })) {
+            store.delete("key");
+
+            assertEquals(isVersioned, store.hasKeptVersions());
+            assertNull(requests.get(0).getRequestURI().getQuery());
         }
     }
 
@@ -232,8 +369,17 @@ class S3StoreTest {
         return open(endpoint, stallLimit);
     }
 
+    private ObjectStore serveWithLongRetries(HttpHandler handler) {
+        serve(LONG_TIMEOUT, handler).close();
+        return new S3Store(settings(endpoint), LONG_TIMEOUT, new LongRetries("bucket", Duration.ofMillis(1)));
+    }
+
     private static ObjectStore open(String endpoint, Duration stallLimit) {
-        return new S3Store(new StoreSettings("s3://bucket/prefix", endpoint, "eu-west-1", true), stallLimit);
+        return new S3Store(settings(endpoint), stallLimit, null);
+    }
+
+    private static StoreSettings settings(String endpoint) {
+        return new StoreSettings("s3://bucket/prefix", endpoint, "eu-west-1", true);
     }
 
     private void accept(HttpExchange request) throws IOException {

@@ -32,12 +32,20 @@ record Chunk(
         return BackupStore.DATA + run + "/" + number + ".log.zst";
     }
 
+    String noteKey() {
+        return BackupStore.DATA + run + "/" + number + ".damaged";
+    }
+
     /** Returns the parts of the chunks in a range of offsets. The size of a chunk that is cut is estimated, because it is not read. */
     static List<Chunk> within(List<Chunk> chunks, long from, long to) {
         return chunks.stream()
                 .filter(chunk -> Math.max(from, chunk.from) < Math.min(to, chunk.to))
                 .map(chunk -> chunk.narrowed(Math.max(from, chunk.from), Math.min(to, chunk.to)))
                 .toList();
+    }
+
+    Chunk withRecords(long count) {
+        return new Chunk(run, number, from, to, count, bytes, maxTimestamp, objectBytes, storedBytes, checksum);
     }
 
     private Chunk narrowed(long newFrom, long newTo) {

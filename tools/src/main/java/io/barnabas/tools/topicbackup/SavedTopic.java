@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The state of a topic in one run.
@@ -67,6 +68,49 @@ record SavedTopic(
         Set<String> alsoChosen = new TreeSet<>(chosen);
         alsoChosen.add(setting);
         return new SavedTopic(name, id, replicationFactor, changed, alsoChosen, partitions);
+    }
+
+    /** Returns the topic with other chunks, or with none, in the place of each chunk. */
+    SavedTopic replacing(Function<Chunk, List<Chunk>> replacements) {
+        return with(partitions.stream()
+                .map(each -> each.withChunks(each.chunks().stream()
+                        .flatMap(chunk -> replacements.apply(chunk).stream())
+                        .toList()))
+                .toList());
+    }
+
+    SavedTopic withoutCut() {
+        return with(partitions.stream().map(each -> each.withCut(null)).toList());
+    }
+
+    /** Whether Kafka Streams passes records through a topic of this name, and deletes them when it has processed them. */
+    static boolean isRepartition(String topic) {
+        return topic.endsWith("-repartition")
+                || topic.endsWith("-subscription-registration-topic")
+                || topic.endsWith("-subscription-response-topic")
+                || topic.matches(".*-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic");
+    }
+
+    /** Whether a topic of this name has the state of a Kafka Streams application. */
+    static boolean isOfStreams(String topic) {
+        return isRepartition(topic) || topic.endsWith("-changelog");
+    }
+
+    boolean hasTransactions() {
+        return partitions.stream().anyMatch(partition -> partition.history().hasTransactions());
+    }
+
+    /** The groups that have an offset in any partition. */
+    Set<String> groups() {
+        Set<String> groups = new TreeSet<>();
+        partitions.forEach(partition -> groups.addAll(partition.groups().keySet()));
+        return groups;
+    }
+
+    List<Chunk> chunks() {
+        return partitions.stream()
+                .flatMap(partition -> partition.chunks().stream())
+                .toList();
     }
 
     long records() {

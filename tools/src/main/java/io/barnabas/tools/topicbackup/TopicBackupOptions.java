@@ -12,6 +12,7 @@ import io.barnabas.tools.Times;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,12 +33,16 @@ final class TopicBackupOptions {
                     "bootstrap-server to | command-config topic include exclude schemas-topic full allow-unencrypted rate-limit",
             "list", "from | topic include exclude run",
             "verify", "from | run rate-limit",
+            "check", "from max-age | topic include exclude metrics-file",
             "prune", "from keep | topic include execute",
             "restore",
                     "bootstrap-server from | command-config topic include exclude run until as group all-groups"
-                            + " replication-factor allow-unencrypted allow-erased rate-limit execute",
+                            + " replication-factor allow-unencrypted allow-erased rate-limit execute"
+                            + " skip-damaged skip-damaged-in allow-inconsistent ignore-cut",
+            "end-freeze", "bootstrap-server from | command-config topic include exclude execute",
             "plan-cluster",
-                    "from plan brokers | topic include exclude run until replication-factor allow-unencrypted allow-erased execute",
+                    "from plan brokers | topic include exclude run until replication-factor allow-unencrypted allow-erased execute"
+                            + " skip-damaged skip-damaged-in allow-inconsistent ignore-cut",
             "restore-broker", "from plan | override rate-limit execute",
             "restore-zookeeper", "plan inventories | zk-tls-config-file execute");
 
@@ -50,18 +55,31 @@ final class TopicBackupOptions {
     @Option(names = "--list", description = "Show the runs and their topics.")
     boolean list;
 
-    @Option(names = "--verify", description = "Read all objects, and check their checksums.")
+    @Option(
+            names = "--verify",
+            description = "Read all objects, check their checksums, and note damage for the next --backup.")
     boolean verify;
 
     @Option(
+            names = "--check",
+            description = "For monitoring: exit with 1 if a topic's newest complete copy is older than --max-age.")
+    boolean check;
+
+    @Option(
             names = "--prune",
-            description = "Delete the runs that are older than --keep. It keeps the last run before an accident.")
+            description =
+                    "Delete the runs that are older than --keep. It keeps the last copy of each topic, and its copy from before an accident.")
     boolean prune;
 
     @Option(
             names = "--restore",
             description = "Create topics in a running cluster, and write their records with new offsets.")
     boolean restore;
+
+    @Option(
+            names = "--end-freeze",
+            description = "Give the topics of --restore their own retention back, and show what that deletes.")
+    boolean endFreeze;
 
     @Option(
             names = "--plan-cluster",
@@ -83,7 +101,8 @@ final class TopicBackupOptions {
 
     @Option(
             names = "--execute",
-            description = "Carry out --prune or a step of a restore. Without it, they only print their plan.")
+            description =
+                    "Carry out --prune, --end-freeze or a step of a restore. Without it, they only print their plan.")
     boolean execute;
 
     @Heading("Store")
@@ -161,6 +180,19 @@ final class TopicBackupOptions {
             description = "How far before the newest run --prune keeps runs, in s, m, h or d. For example, 30d.")
     String keep;
 
+    @Heading("Monitoring")
+    @Option(
+            names = "--max-age",
+            paramLabel = "TIME",
+            description = "The age that --check allows, in s, m, h or d. For example, 3h.")
+    String maxAge;
+
+    @Option(
+            names = "--metrics-file",
+            paramLabel = "FILE",
+            description = "Let --check also write this file for the textfile collector of Prometheus' node exporter.")
+    Path metricsFile;
+
     @Heading("Restore")
     @Option(
             names = "--run",
@@ -173,7 +205,7 @@ final class TopicBackupOptions {
             paramLabel = "TIME",
             description =
                     "Restore the last run that ended before this time, and the later records up to the first one with a later"
-                            + " timestamp. For example, 2027-01-04T09:00:00Z.")
+                            + " timestamp. Transactional topics and those of Kafka Streams stop at that run's cut. For example, 2027-01-04T09:00:00Z.")
     String until;
 
     @Option(names = "--as", paramLabel = "TOPIC", description = "Restore the one --topic under this name.")
@@ -198,6 +230,30 @@ final class TopicBackupOptions {
             names = "--allow-erased",
             description = "Restore a run from before an erasure, which brings the erased records back.")
     boolean allowErased;
+
+    @Option(
+            names = "--allow-inconsistent",
+            description =
+                    "Restore transactional topics without a cut. That can split transactions, and groups repeat records.")
+    boolean allowInconsistent;
+
+    @Option(
+            names = "--ignore-cut",
+            description = "Also restore the saved records after the run's cut, with the risks of --allow-inconsistent.")
+    boolean ignoreCut;
+
+    @Option(
+            names = "--skip-damaged",
+            description = "Check all objects first, leave out the records of damaged ones, and name their offsets.")
+    boolean skipDamaged;
+
+    @Option(
+            names = "--skip-damaged-in",
+            paramLabel = "TOPIC",
+            description =
+                    "The same for one topic, even if it is compacted or has the schemas. Deleted keys can return, and schema"
+                            + " ids can be used twice. Repeatable.")
+    Set<String> skipDamagedIn = new TreeSet<>();
 
     @Heading("Restore as a new cluster")
     @Option(
@@ -238,14 +294,18 @@ final class TopicBackupOptions {
     @Option(
             names = "--bootstrap-server",
             paramLabel = "HOST:PORT",
-            description = "Some brokers of the cluster, separated by commas. Required for --backup and --restore.")
+            description =
+                    "Some brokers of the cluster, separated by commas. Required for --backup, --restore and --end-freeze.")
     String bootstrapServer;
 
     @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
     String commandConfig;
 
+    private List<String> commandLine = List.of();
+
     /** @throws UsageException if the options do not go together, or a value is invalid */
     void check(GivenOptions given) {
+        commandLine = given.words();
         String[] actions = new TreeSet<>(ACTIONS.keySet()).toArray(String[]::new);
         given.requireOne(actions);
         String action = given.among(actions).get(0);
@@ -281,6 +341,20 @@ final class TopicBackupOptions {
         if (!condition) {
             throw new UsageException(mistake);
         }
+    }
+
+    /** Returns the command as it was given, without some options that have a value. */
+    String command(String... dropped) {
+        StringBuilder command = new StringBuilder("bin/kafka-backup.sh");
+        for (Iterator<String> words = commandLine.iterator(); words.hasNext(); ) {
+            String word = words.next();
+            if (!List.of(dropped).contains(word.split("=", 2)[0])) {
+                command.append(' ').append(ShellWord.quote(word));
+            } else if (!word.contains("=")) {
+                words.next();
+            }
+        }
+        return command.toString();
     }
 
     Selection selection() {
@@ -327,8 +401,16 @@ final class TopicBackupOptions {
     }
 
     long keepMs() {
-        require(keep.matches("\\d{1,9}[smhd]"), "--keep needs a number and a unit, such as 30d or 12h");
-        return Duration.parse((keep.endsWith("d") ? "P" : "PT") + keep).toMillis();
+        return durationMs("--keep", keep);
+    }
+
+    long maxAgeMs() {
+        return durationMs("--max-age", maxAge);
+    }
+
+    private static long durationMs(String option, String value) {
+        require(value.matches("\\d{1,9}[smhd]"), option + " needs a number and a unit, such as 30d or 12h");
+        return Duration.parse((value.endsWith("d") ? "P" : "PT") + value).toMillis();
     }
 
     /** Returns the replication factor of a topic in a cluster with so many brokers. */

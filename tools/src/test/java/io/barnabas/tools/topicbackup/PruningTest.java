@@ -56,8 +56,8 @@ class PruningTest {
     }
 
     private boolean verify() throws Exception {
-        return new Inspection(backups.store, new PrintStream(printed, true, UTF_8))
-                .verify(backups.store.finished(), Backups.TRANSFER);
+        return new Verification(backups.store, Backups.TRANSFER, new PrintStream(printed, true, UTF_8))
+                .run(backups.store.finished());
     }
 
     @Test
@@ -90,13 +90,55 @@ class PruningTest {
         assertTrue(verify());
     }
 
+    /** Makes a run of orders, schemas and a scratch topic, and a second run with new objects, and without that topic. */
+    private Run deleteScratchTopic() throws Exception {
+        backups.groups = Map.of("billing", new SavedPartition.Commit(1, ""));
+        Run first = backups.run(
+                100, Map.of("orders", List.of(log.write(1)), "scratch", List.of(log), "_schemas", List.of(log)));
+        backups.last.clear();
+        backups.run(200, Map.of("orders", List.of(log), "_schemas", List.of(log)));
+        return first;
+    }
+
+    @Test
+    void shouldFreeTheOtherTopicsOfARunThatIsKeptForOne() throws Exception {
+        String first = deleteScratchTopic().id();
+
+        assertEquals(List.of(1L, 2L), prune());
+
+        assertEquals(4, objects());
+        assertEquals(
+                Set.of("scratch", "_schemas"),
+                backups.store.summary(first).topics().keySet());
+        SavedPartition scratch =
+                backups.store.topics(first).get("scratch").partitions().get(0);
+        assertEquals(List.of("0@0"), backups.values(scratch));
+        assertEquals(backups.groups, scratch.groups());
+        assertTrue(verify());
+        assertEquals(List.of(2L), prune("scratch"));
+        assertEquals(2, objects());
+    }
+
+    @Test
+    void shouldFreeATopicOnlyWhenNoUnfinishedRunContinuesIt() throws Exception {
+        String first = deleteScratchTopic().id();
+        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(first), null, null));
+
+        prune();
+        assertEquals(5, objects());
+        backups.store.delete(BackupStore.markerKey(backups.nextId()));
+        prune();
+
+        assertEquals(4, objects());
+    }
+
     @Test
     void shouldSpareWhatAnUnfinishedRunNeedsUntilItIsAbandoned() throws Exception {
         Run base = backups.run(100, log.write(1));
         SavedPartition continued = backups.last.get("orders").partitions().get(0);
         backups.last.clear();
         backups.run(200, log);
-        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(base.id())));
+        backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(base.id()), null, null));
         SavedPartition unfinished = backups.copy(log.write(1), continued);
         long writtenMs = backups.store.started().lastEntry().getValue().modifiedMs();
 
@@ -105,15 +147,15 @@ class PruningTest {
         prune(true, writtenMs + 2 * Pruning.ABANDONED_MS);
 
         assertEquals(1, objects());
-        Run late = new Run(backups.nextId(), "cluster", 0, 0, "", new TreeMap<>(), new TreeMap<>(), Map.of(), true, 0);
+        Run late = new Run(
+                backups.nextId(), "cluster", 0, 0, "", new TreeMap<>(), new TreeMap<>(), Map.of(), true, 0, null, null);
         assertThrows(TerseException.class, () -> backups.store.finish(late, List.of()));
     }
 
     @Test
     void shouldDeleteNothingIfTheIndexOfAKeptRunIsDamaged() throws Exception {
         backups.run(100, log.write(1));
-        Files.writeString(
-                folder.resolve(BackupStore.indexKey(backups.run(200, log).id())), "garbage");
+        backups.destroy(BackupStore.indexKey(backups.run(200, log).id()));
 
         assertThrows(TerseException.class, this::prune);
 
@@ -123,7 +165,7 @@ class PruningTest {
 
     private void writeNewer(String key) throws IOException {
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve(key)))) {
-            out.write("2\n{}".getBytes(UTF_8));
+            out.write("3\n{}".getBytes(UTF_8));
         }
     }
 
@@ -137,7 +179,7 @@ class PruningTest {
 
         TerseException refusal = assertThrows(TerseException.class, () -> prune(true, Long.MAX_VALUE));
 
-        assertTrue(refusal.getMessage().contains(name + ".json.gz has format version 2,"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains(name + ".json.gz has format version 3,"), refusal.getMessage());
         assertEquals("run --prune with that release.", refusal.hint());
         assertEquals(List.of(2, 2L), List.of(backups.store.finished().size(), objects()));
     }
@@ -149,7 +191,7 @@ class PruningTest {
         assertFalse(verify());
 
         String text = printed.toString(UTF_8);
-        assertTrue(text.contains("has format version 2,") && !text.contains("DAMAGED"), text);
+        assertTrue(text.contains("has format version 3,") && !text.contains("DAMAGED"), text);
     }
 
     @Test
