@@ -99,7 +99,7 @@
     @elseif(page.moveCount() == 0)
       <p class="empty">No partition moves to other brokers.</p>
     @else
-      <p>${Format.count(page.moveCount())} partitions move to other brokers.</p>
+      <p>Moving to other brokers: ${Format.count(page.moveCount(), "partition")}.@if(page.moves().size() < page.moveCount()) The table has ${page.moves().size()} of them.@endif</p>
       <table>
         <thead><tr><th>Partition</th><th>To broker</th><th>From broker</th><th>Copied</th></tr></thead>
         <tbody>

@@ -3,6 +3,7 @@ package io.barnabas.diagnosis;
 import io.barnabas.common.Quantities;
 import io.barnabas.common.message.DescribeAuditLogResponseData;
 import io.barnabas.common.message.DescribeAuditLogResponseData.DescribedAuditFile;
+import io.barnabas.common.protocol.BrokerResponses;
 import io.barnabas.common.protocol.Errors;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,15 @@ public final class AuditLogs {
     private final SortedMap<Integer, List<String>> warnings = new TreeMap<>();
     private final SortedMap<Integer, String> notAuditing = new TreeMap<>();
     private int auditing;
+
+    /** Evaluates the responses of all brokers. */
+    public static AuditLogs of(BrokerResponses<DescribeAuditLogResponseData> responses) {
+        AuditLogs logs = new AuditLogs();
+        responses.received().forEach(logs::add);
+        responses.unsupported().forEach(logs::addUnsupported);
+        responses.failed().forEach((id, failure) -> logs.addUnknown(id, String.valueOf(failure.getMessage())));
+        return logs;
+    }
 
     public void add(int brokerId, DescribeAuditLogResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {

@@ -21,10 +21,7 @@ final class AuditStep implements Step {
                 .anyMatch(response -> response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code())) {
             return Finding.skipped("not checked: it needs the permission Describe on the cluster");
         }
-        AuditLogs logs = new AuditLogs();
-        responses.received().forEach(logs::add);
-        responses.unsupported().forEach(logs::addUnsupported);
-        responses.failed().forEach((id, failure) -> logs.addUnknown(id, failure.getMessage()));
+        AuditLogs logs = AuditLogs.of(responses);
         if (!logs.warnings().isEmpty()) {
             return new Finding(Finding.Verdict.WARN, logs.summary(), logs.warnings());
         }

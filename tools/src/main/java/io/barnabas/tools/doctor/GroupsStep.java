@@ -12,13 +12,14 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.diagnosis.InternalReplicas;
 import java.io.IOException;
 import java.util.List;
 
 /** Checks whether the offsets topic works or can be created. Without it, consumers in a group wait without an error. */
 final class GroupsStep implements Step {
     private static final String TOPIC = InternalTopics.GROUP_METADATA;
-    private static final String FACTOR = "offsets.topic.replication.factor";
+    private static final String FACTOR = InternalReplicas.OFFSETS_FACTOR;
 
     @Override
     public String name() {
@@ -77,12 +78,9 @@ final class GroupsStep implements Step {
     }
 
     private static Finding judge(int factor, int brokers) {
-        return brokers >= factor
-                ? Finding.ok(TOPIC + " will be created for the first consumer group, and enough brokers run for that")
-                : Finding.warn(
-                        "consumer groups cannot work: " + FACTOR + " is " + factor + ", but the cluster has "
-                                + MetadataStep.counted(brokers, "running broker"),
-                        "So " + TOPIC + " cannot be created. Start more brokers, or lower that setting in"
-                                + " server.properties and restart the brokers.");
+        return InternalReplicas.ofNewOffsetsTopic(factor, brokers)
+                .map(shortage -> Finding.warn("consumer groups cannot work: " + shortage.title(), shortage.advice()))
+                .orElse(Finding.ok(
+                        TOPIC + " will be created for the first consumer group, and enough brokers run for that"));
     }
 }

@@ -24,6 +24,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.diagnosis.InternalReplicas;
 import io.barnabas.diagnosis.TierProblems;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.storage.tier.MetadataRecords;
@@ -36,11 +37,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** Reports the size and the problems of tiered storage, and the brokers that lack it. */
 final class TierStep implements Step {
-    private static final int SAFE_REPLICAS = 3;
-
     private final String commandConfig;
 
     /** @param commandConfig the file with the client's settings, or null */
@@ -171,15 +171,12 @@ final class TierStep implements Step {
 
     /** Checks the replicas of the metadata topic. The brokers check its settings. */
     static Optional<String> tooFewReplicas(MetadataResponseData cluster) {
-        int wanted = Math.min(SAFE_REPLICAS, cluster.brokers().size());
-        return cluster.topics().stream()
+        IntStream replicas = cluster.topics().stream()
                 .filter(topic -> MetadataRecords.TOPIC.equals(topic.name()))
                 .flatMap(topic -> topic.partitions().stream())
-                .map(partition -> partition.replicaNodes().size())
-                .filter(replicas -> replicas < wanted)
-                .min(Integer::compare)
-                .map(replicas -> MetadataRecords.TOPIC + " has only " + Quantities.count(replicas, "replica")
-                        + ", and a remote segment cannot be found without its record. Raise that to " + wanted
-                        + " with kafka-reassign-partitions.sh.");
+                .mapToInt(partition -> partition.replicaNodes().size());
+        return InternalReplicas.ofTierMetadata(
+                        MetadataRecords.TOPIC, replicas, cluster.brokers().size())
+                .map(shortage -> shortage.title() + ". " + shortage.advice());
     }
 }

@@ -1,10 +1,7 @@
 package io.barnabas.tools.doctor;
 
 import io.barnabas.clients.DirectConnection;
-import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.common.InternalTopics;
-import io.barnabas.common.message.DescribeConfigsRequestData;
-import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
@@ -13,6 +10,8 @@ import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.SchemaException;
+import io.barnabas.diagnosis.MinIsrs;
+import io.barnabas.diagnosis.RackLoss;
 import io.barnabas.diagnosis.Redundancy;
 import io.barnabas.tools.doctor.Finding.Verdict;
 import java.io.IOException;
@@ -30,8 +29,6 @@ import java.util.stream.Collectors;
  * numbers share a line, and the weakest come first. If the brokers have racks, it also says what the loss of a rack would cost.
  */
 final class ToleranceStep implements Step {
-    private static final String MIN_ISR = "min.insync.replicas";
-    private static final int TOPICS_PER_REQUEST = 500;
     private static final int NAMES_SHOWN = 10;
 
     private final String topic;
@@ -97,27 +94,13 @@ final class ToleranceStep implements Step {
         Server server = examination.speaking();
         try (DirectConnection connection =
                 examination.connect(server, examination.addresses().get(server))) {
-            for (int from = 0; from < topics.size(); from += TOPICS_PER_REQUEST) {
-                DescribeConfigsRequestData request =
-                        request(topics.subList(from, Math.min(topics.size(), from + TOPICS_PER_REQUEST)));
-                connection
-                        .sendRequest(ApiKeys.DESCRIBE_CONFIGS, request, new DescribeConfigsResponseData())
-                        .results()
-                        .forEach(result -> result.configs()
-                                .forEach(only -> minIsrs.put(result.resourceName(), Integer.valueOf(only.value()))));
+            for (var request : MinIsrs.requests(
+                    topics.stream().map(MetadataResponseTopic::name).toList())) {
+                minIsrs.putAll(MinIsrs.of(
+                        connection.sendRequest(ApiKeys.DESCRIBE_CONFIGS, request, new DescribeConfigsResponseData())));
             }
         }
         return minIsrs;
-    }
-
-    private static DescribeConfigsRequestData request(List<MetadataResponseTopic> topics) {
-        return new DescribeConfigsRequestData()
-                .setResources(topics.stream()
-                        .map(each -> new DescribeConfigsResource()
-                                .setResourceType(ConfigResource.Type.TOPIC.id())
-                                .setResourceName(each.name())
-                                .setConfigurationKeys(List.of(MIN_ISR)))
-                        .toList());
     }
 
     static Finding judge(
@@ -139,7 +122,8 @@ final class ToleranceStep implements Step {
         groups.forEach((tolerance, names) -> lines.add(tolerance.text() + ": " + some(names)));
         boolean impaired = groups.keySet().stream().anyMatch(Tolerance::isImpaired);
         if (groups.keySet().stream().anyMatch(each -> each.isImpaired() && each.reads() >= 0)) {
-            lines.add("Writes with acks=all need at least " + MIN_ISR + " replicas in sync. Start the brokers that are"
+            lines.add("Writes with acks=all need at least " + MinIsrs.SETTING
+                    + " replicas in sync. Start the brokers that are"
                     + " down, or replace them. Lowering that setting also lets writes resume, but makes acknowledged"
                     + " records less safe.");
         }
@@ -153,13 +137,15 @@ final class ToleranceStep implements Step {
             List<MetadataResponseTopic> topics,
             Map<String, Integer> minIsrs,
             List<String> lines) {
-        Map<Integer, String> racks = RackLoss.racks(cluster.brokers());
-        Map<RackLoss, List<String>> losses = new TreeMap<>(RackLoss.WORST_FIRST);
-        for (MetadataResponseTopic each : topics) {
-            RackLoss.of(each, racks, minIsrs.getOrDefault(each.name(), 1))
-                    .ifPresent(loss -> losses.computeIfAbsent(loss, first -> new ArrayList<>())
-                            .add(each.name()));
-        }
+        Map<String, List<List<Integer>>> assignments = new HashMap<>();
+        topics.forEach(each -> assignments.put(
+                each.name(),
+                each.partitions().stream()
+                        .map(MetadataResponsePartition::replicaNodes)
+                        .toList()));
+        Map<Integer, String> racks =
+                RackLoss.racks(cluster.brokers(), MetadataResponseBroker::nodeId, MetadataResponseBroker::rack);
+        Map<RackLoss, List<String>> losses = RackLoss.topicsByLoss(assignments, racks, minIsrs);
         losses.forEach((loss, names) -> lines.add(loss.text() + ": " + some(names)));
         if (losses.keySet().stream().noneMatch(RackLoss::isAvoidable)) {
             return Verdict.OK;
@@ -230,7 +216,7 @@ final class ToleranceStep implements Step {
 
         private String forWrites() {
             if (writes == null) {
-                return "; the limit for writes is unknown (no permission to read " + MIN_ISR + "?)";
+                return "; the limit for writes is unknown (no permission to read " + MinIsrs.SETTING + "?)";
             } else if (writes < 0) {
                 return "; writes with acks=all fail already";
             } else if (writes == reads) {

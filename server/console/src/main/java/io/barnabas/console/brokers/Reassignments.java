@@ -4,6 +4,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ListPartitionReassignmentsRequestData;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.ReplicaSizes.ReplicaSize;
 import io.barnabas.metadata.MetadataImage;
@@ -42,7 +43,7 @@ final class Reassignments {
                         .setTopics(null),
                 0,
                 (ListPartitionReassignmentsResponseData read) -> read));
-        if (response == null) {
+        if (response == null || response.errorCode() != Errors.NONE.code()) {
             return null;
         }
         Map<TopicPartition, OngoingPartitionReassignment> moving = new TreeMap<>();

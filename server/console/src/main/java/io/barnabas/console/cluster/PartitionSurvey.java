@@ -11,40 +11,14 @@ import java.util.TreeMap;
 
 /** Counts the partitions of the cluster by their state, in one pass over its metadata. */
 public final class PartitionSurvey {
-    /** The most partitions of each kind that are listed by name. There can be a hundred thousand. */
-    public static final int MAX_NAMED = 1_000;
-
     private final MetadataImage metadata;
     private final List<Integer> demoted;
     private final Map<Integer, Load> loads = new TreeMap<>();
-    private final Kind withoutLeader = new Kind();
-    private final Kind catchingUp = new Kind();
-    private final Kind incomplete = new Kind();
+    private final List<TopicPartition> withoutLeader = new ArrayList<>();
+    private final List<TopicPartition> catchingUp = new ArrayList<>();
+    private final List<TopicPartition> incomplete = new ArrayList<>();
     private int partitions;
     private int ledByOthers;
-
-    /** Partitions in the same state. */
-    public static final class Kind {
-        private final List<TopicPartition> named = new ArrayList<>();
-        private int count;
-
-        private void add(TopicPartition partition) {
-            count++;
-            if (named.size() < MAX_NAMED) {
-                named.add(partition);
-            }
-        }
-
-        /** The first {@value PartitionSurvey#MAX_NAMED} of them. */
-        public List<TopicPartition> named() {
-            return named;
-        }
-
-        /** How many there are. */
-        public int count() {
-            return count;
-        }
-    }
 
     /** The numbers of a broker's replicas, by their role and state. */
     public static final class Load {
@@ -105,9 +79,11 @@ public final class PartitionSurvey {
     private void add(TopicPartition name, PartitionImage partition) {
         partitions++;
         boolean isCatchingUp = false;
+        boolean isIncomplete = false;
         for (int replica : partition.replicas()) {
             Load load = load(replica);
             load.replicas++;
+            isIncomplete |= !partition.isr().contains(replica) || !isAlive(replica);
             if (!partition.isr().contains(replica)) {
                 load.outOfSync++;
                 isCatchingUp |= isAlive(replica) && !partition.offlineReplicas().contains(replica);
@@ -119,7 +95,7 @@ public final class PartitionSurvey {
             return;
         }
         load(partition.leader()).leaders++;
-        if (partition.isr().size() < partition.replicas().size()) {
+        if (isIncomplete) {
             incomplete.add(name);
         }
         if (isCatchingUp) {
@@ -146,17 +122,17 @@ public final class PartitionSurvey {
     }
 
     /** The offline partitions. */
-    public Kind withoutLeader() {
+    public List<TopicPartition> withoutLeader() {
         return withoutLeader;
     }
 
-    /** The under-replicated partitions that have a leader. */
-    public Kind incomplete() {
+    /** The partitions that have a leader, and a replica that is out of sync or on a stopped broker. */
+    public List<TopicPartition> incomplete() {
         return incomplete;
     }
 
     /** The under-replicated partitions with an out-of-sync replica on a live broker and a working disk. */
-    public Kind catchingUp() {
+    public List<TopicPartition> catchingUp() {
         return catchingUp;
     }
 

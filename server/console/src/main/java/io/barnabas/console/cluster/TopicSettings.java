@@ -4,12 +4,14 @@ import io.barnabas.common.config.ConfigKey;
 import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.diagnosis.MinIsrs;
 import io.barnabas.server.config.ConfigSource;
 import io.barnabas.server.config.keys.DeadLetterConfigs;
 import io.barnabas.server.config.keys.EncryptedTopicConfigs;
 import io.barnabas.server.config.keys.SchemaConfigs;
 import io.barnabas.server.config.keys.TopicConfigDef;
 import io.barnabas.server.link.BrokerClient;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +97,20 @@ public final class TopicSettings {
     /** Asks for all settings of a group. The result is empty if there is no answer. It does not fail. */
     public CompletableFuture<List<Setting>> requestForGroup(String id) {
         return request(brokerId, GROUP, id);
+    }
+
+    /** Returns min.insync.replicas by topic, without the topics for which it cannot be read. Blocks. */
+    public Map<String, Integer> minIsrs(Collection<String> topics) {
+        Map<String, Integer> all = new HashMap<>();
+        for (DescribeConfigsRequestData request : MinIsrs.requests(topics)) {
+            Map<String, Integer> some = BrokerClient.await(brokers.send(brokerId, request, MAX_VERSION, MinIsrs::of));
+            if (some == null || some.isEmpty()) {
+                // ZooKeeper is probably down, and each further request would wait for its timeout too.
+                break;
+            }
+            all.putAll(some);
+        }
+        return all;
     }
 
     private CompletableFuture<List<Setting>> request(int broker, byte type, String name) {

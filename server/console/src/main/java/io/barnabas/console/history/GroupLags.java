@@ -19,34 +19,40 @@ final class GroupLags {
     private final ClusterGroups groups;
     private final GroupTable table;
     private final RoundRobin roundRobin = new RoundRobin(MAX_GROUPS);
-    private final Map<String, Lag> lags = new HashMap<>();
+    private final Map<String, LagGrowth> readings = new HashMap<>();
 
     /**
      * The lags at one time.
      *
      * @param byGroup lacks the groups whose coordinator does not answer
+     * @param growing the groups whose lag has grown at their last reading
      */
-    record Sample(Map<String, Lag> byGroup, Lag total) {}
+    record Sample(Map<String, Lag> byGroup, Lag total, List<LagGrowth> growing) {}
 
     GroupLags(ClusterGroups groups, PartitionOffsets offsets) {
         this.groups = groups;
         this.table = new GroupTable(groups, offsets);
     }
 
-    Sample update() {
+    Sample update(long nowMs) {
         ClusterGroups.Listing listing = groups.list();
         Set<String> present =
                 listing.groups().stream().map(ListedGroup::groupId).collect(Collectors.toSet());
-        lags.keySet().retainAll(present);
+        readings.keySet().retainAll(present);
         List<String> now = roundRobin.next(present, id -> 1);
-        now.forEach(lags::remove);
-        lags.putAll(table.lags(now));
+        Map<String, Lag> read = table.lags(now);
+        now.forEach(id -> readings.compute(
+                id, (same, last) -> read.containsKey(id) ? LagGrowth.after(last, id, read.get(id), nowMs) : null));
+        Map<String, Lag> lags = readings.values().stream().collect(Collectors.toMap(LagGrowth::group, LagGrowth::lag));
         boolean isComplete = listing.silentBrokers().isEmpty()
                 && listing.stoppedBrokers().isEmpty()
                 && lags.size() == present.size()
                 && lags.values().stream().allMatch(Lag::isComplete);
         return new Sample(
-                Map.copyOf(lags),
-                Lag.of(lags.values().stream().mapToLong(Lag::value).sum(), isComplete));
+                lags,
+                Lag.of(lags.values().stream().mapToLong(Lag::value).sum(), isComplete),
+                readings.values().stream()
+                        .filter(growth -> growth.durationMs() > 0)
+                        .toList());
     }
 }

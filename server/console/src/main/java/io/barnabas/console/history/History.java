@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Samples of the cluster, one per minute of the last twelve hours. They take about 2 MB at most. Thread-safe. */
+/** Samples of the cluster, one per minute of the last twelve hours. They take about 2 MB, plus the newest value of each topic and group. Thread-safe. */
 public final class History {
     /** The number of groups whose lag is recorded. Each has a graph on its page. */
     public static final int GROUPS = 200;
@@ -40,6 +40,9 @@ public final class History {
 
     @GuardedBy("this")
     private int next;
+
+    @GuardedBy("this")
+    private List<LagGrowth> growing = List.of();
 
     /** The last sample that lacks the traffic of a broker. */
     private record Gap(long timeMs, String reason) {}
@@ -85,6 +88,12 @@ public final class History {
         add(timeMs, all, missing);
         series.get(Measure.GROUP_LAG).markLowerLimits(sample, lags.byGroup());
         series.get(Measure.LAG).markLowerLimits(sample, Map.of("Lag", lags.total()));
+        growing = lags.growing();
+    }
+
+    /** All groups whose lag is growing, also those that have no graph. */
+    public synchronized List<LagGrowth> growingLags() {
+        return growing;
     }
 
     /** The texts for those values of the newest sample that are only lower limits, by name. */
@@ -97,7 +106,7 @@ public final class History {
         return timesMs[index(size - 1)];
     }
 
-    /** The values of the newest sample by name, the largest first. Of very many names, those with the smallest values are missing. */
+    /** The values of the newest sample by name, the largest first. */
     public synchronized Map<String, Double> latest(Measure measure) {
         return series.get(measure).latest();
     }
@@ -134,22 +143,16 @@ public final class History {
      * @param isVisible whether the user may see a name
      */
     public Graph graph(Measure measure, int minutes, Predicate<String> isVisible) {
-        return graph(measure, minutes, isVisible, 1, measure.isPerName());
+        return graph(measure, minutes, isVisible, measure.isPerName());
     }
 
     /** The lag of a group in the last hour, also if it was 0. The graph has no line if the group is not recorded. */
     public Graph lagOf(String group) {
-        return graph(Measure.GROUP_LAG, 60, group::equals, 1, false);
-    }
-
-    /** The same with at most one point per minute. The first samples after a start are closer to each other. */
-    public Graph graphByMinute(Measure measure, int minutes, Predicate<String> isVisible) {
-        return graph(measure, minutes, isVisible, MINUTE_MS, measure.isPerName());
+        return graph(Measure.GROUP_LAG, 60, group::equals, false);
     }
 
     @SuppressWarnings("GuardedBy") // the stream ends inside this call
-    private synchronized Graph graph(
-            Measure measure, int minutes, Predicate<String> isVisible, long minStepMs, boolean onlyBusiest) {
+    private synchronized Graph graph(Measure measure, int minutes, Predicate<String> isVisible, boolean onlyBusiest) {
         long sinceMs = latestMs() - minutes * MINUTE_MS;
         int[] samples = IntStream.range(0, size)
                 .map(this::index)
@@ -159,8 +162,7 @@ public final class History {
         List<String> names = onlyBusiest
                 ? all.busiest(samples, isVisible)
                 : all.names().stream().filter(isVisible).sorted().toList();
-        long stepMs =
-                samples.length <= MAX_POINTS ? minStepMs : MINUTE_MS * ((samples.length + MAX_POINTS - 1) / MAX_POINTS);
+        long stepMs = samples.length <= MAX_POINTS ? 1 : MINUTE_MS * ((samples.length + MAX_POINTS - 1) / MAX_POINTS);
         List<Graph.Point> points = new ArrayList<>();
         long lastStep = -1;
         for (int sample : samples) {

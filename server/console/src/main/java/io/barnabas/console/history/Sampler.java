@@ -100,7 +100,7 @@ public final class Sampler implements AutoCloseable {
             // Rates need two readings.
             if (++readings > 1) {
                 Map<Measure, Map<String, Double>> values = values(rates, bytes, partitions);
-                GroupLags.Sample lags = groups.update();
+                GroupLags.Sample lags = groups.update(time.milliseconds());
                 history.add(time.milliseconds(), values, bytes.missing(), lags);
             }
             return delayMs(readings, partitions.partitions(), !rates.isEmpty());
@@ -123,8 +123,8 @@ public final class Sampler implements AutoCloseable {
         Map<Measure, Map<String, Double>> values = new EnumMap<>(Measure.class);
         values.put(
                 Measure.PARTITIONS,
-                Map.of("Without a leader", (double) partitions.withoutLeader().count(), "Replicas missing", (double)
-                        partitions.incomplete().count()));
+                Map.of("Without a leader", (double) partitions.withoutLeader().size(), "Replicas missing", (double)
+                        partitions.incomplete().size()));
         values.put(Measure.RESPONSE_TIME, responseTimes.measure());
         values.put(Measure.TOPIC_MESSAGES, rates);
         if (!rates.isEmpty()) {

@@ -24,9 +24,6 @@ final class TopSeries {
     /** Names that are kept although they are not among the largest now. */
     static final int SPARE = 20;
 
-    /** The number of names whose newest value is kept. It is large, because a user may not be allowed to see the top ones. */
-    private static final int RANKED = 1_000;
-
     private final int samples;
     private final int top;
     private final Map<String, float[]> byName = new HashMap<>();
@@ -43,7 +40,7 @@ final class TopSeries {
 
     /** Sets the values of one sample. Names that are missing have no value there. */
     void set(int sample, Map<String, Double> values) {
-        List<String> ranked = largest(values, RANKED);
+        List<String> ranked = largest(values, values.size());
         latest = new LinkedHashMap<>();
         ranked.forEach(name -> latest.put(name, values.get(name)));
         Set<String> largest = Set.copyOf(ranked.subList(0, Math.min(top, ranked.size())));

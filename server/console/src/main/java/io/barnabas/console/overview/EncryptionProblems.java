@@ -40,8 +40,8 @@ final class EncryptionProblems {
     /** @param isVisible whether the user may see a topic */
     List<Problem> find(PartitionSurvey survey, Commands commands, Predicate<String> isVisible) {
         // An offline log is neither leader nor in sync. So a healthy cluster need not describe any log.
-        Responses responses = encryption.read(
-                Stream.concat(survey.withoutLeader().named().stream(), survey.incomplete().named().stream())
+        Responses responses =
+                encryption.read(Stream.concat(survey.withoutLeader().stream(), survey.incomplete().stream())
                         .map(TopicPartition::topic)
                         .distinct()
                         .toList());

@@ -1,18 +1,20 @@
 package io.barnabas.console.overview;
 
 import io.barnabas.common.ShellWord;
+import io.barnabas.console.history.LagGrowth;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
-import io.barnabas.console.page.Graph;
 import io.barnabas.console.page.Problem;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Finds consumer groups that fall behind more and more. */
 final class GroupProblems {
     /** How long a lag must grow. Shorter peaks are normal. */
-    static final int MINUTES = 5;
+    private static final long MIN_GROWTH_MS = TimeUnit.MINUTES.toMillis(5);
 
     private static final int SMALL_LAG = 1_000;
     private static final int MAX_GROUPS = 5;
@@ -20,44 +22,48 @@ final class GroupProblems {
     private GroupProblems() {}
 
     /**
-     * @param lags the lags of the groups that the user may see, one value per minute
-     * @param isShareGroup called only for groups with a problem
+     * Returns a problem for each of the groups that lag most, and one that counts the others.
+     *
+     * @param isVisible whether the user may see a group
+     * @param isShareGroup called only for groups with a problem of their own
      */
-    static List<Problem> find(Graph lags, Predicate<String> isShareGroup, Commands commands) {
+    static List<Problem> find(
+            List<LagGrowth> growing, Predicate<String> isVisible, Predicate<String> isShareGroup, Commands commands) {
+        List<LagGrowth> behind = growing.stream()
+                .filter(each -> each.durationMs() >= MIN_GROWTH_MS
+                        && each.lag().value() >= SMALL_LAG
+                        && isVisible.test(each.group()))
+                .sorted(Comparator.comparing((LagGrowth each) -> -each.lag().value())
+                        .thenComparing(LagGrowth::group))
+                .toList();
         List<Problem> problems = new ArrayList<>();
-        List<Graph.Point> points = lags.points();
-        int first = points.size() - 1 - MINUTES;
-        for (int group = 0; first >= 0 && group < lags.names().size() && problems.size() < MAX_GROUPS; group++) {
-            float latest = points.get(points.size() - 1).values()[group];
-            if (latest >= SMALL_LAG && grows(points.subList(first, points.size()), group)) {
-                String name = lags.names().get(group);
-                boolean share = isShareGroup.test(name);
-                problems.add(new Problem(
-                        false,
-                        (share ? "Share" : "Consumer") + " group " + name + " falls behind",
-                        "It has " + points.get(points.size() - 1).qualifier(group) + Format.count((long) latest)
-                                + " messages to read, "
-                                + Format.count(
-                                        (long) (latest - points.get(first).values()[group])) + " more than "
-                                + MINUTES
-                                + " minutes ago. Its consumers have stopped, or they are too slow. If they run, start more"
-                                + (share ? " of them." : " of them, up to the number of partitions.")
-                                + " This command shows them:",
-                        commands.of(
-                                share ? "kafka-share-groups" : "kafka-consumer-groups",
-                                "--describe " + (share ? "--members " : "") + "--group " + ShellWord.quote(name))));
-            }
+        behind.stream()
+                .limit(MAX_GROUPS)
+                .forEach(each -> problems.add(problem(each, isShareGroup.test(each.group()), commands)));
+        int others = behind.size() - MAX_GROUPS;
+        if (others > 0) {
+            problems.add(new Problem(
+                    false,
+                    Format.count(others, "more group") + " with a growing lag",
+                    "The page Consumer groups shows the lag of "
+                            + Names.of(behind.stream().skip(MAX_GROUPS).map(LagGrowth::group), others) + ".",
+                    ""));
         }
         return problems;
     }
 
-    private static boolean grows(List<Graph.Point> points, int group) {
-        for (int i = 1; i < points.size(); i++) {
-            // Unknown values are not larger.
-            if (!(points.get(i).values()[group] > points.get(i - 1).values()[group])) {
-                return false;
-            }
-        }
-        return true;
+    private static Problem problem(LagGrowth growth, boolean share, Commands commands) {
+        return new Problem(
+                false,
+                (share ? "Share" : "Consumer") + " group " + growth.group() + " falls behind",
+                "It has " + growth.lag().text() + " messages to read, "
+                        + Format.count(growth.lag().value() - growth.from()) + " more than "
+                        + Format.duration(growth.durationMs())
+                        + " ago. Its consumers have stopped, or they are too slow. If they run, start more"
+                        + (share ? " of them." : " of them, up to the number of partitions.")
+                        + " This command shows them:",
+                commands.of(
+                        share ? "kafka-share-groups" : "kafka-consumer-groups",
+                        "--describe " + (share ? "--members " : "") + "--group " + ShellWord.quote(growth.group())));
     }
 }

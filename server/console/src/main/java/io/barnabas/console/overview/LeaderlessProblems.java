@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Asks ZooKeeper and the replicas why partitions have no leader. */
 final class LeaderlessProblems {
@@ -35,8 +36,8 @@ final class LeaderlessProblems {
     }
 
     /** One problem for each of the first partitions. Blocks for some seconds if a broker or ZooKeeper does not answer. */
-    List<Problem> find(MetadataImage metadata, List<TopicPartition> partitions, Commands commands) {
-        List<CompletableFuture<Problem>> problems = partitions.stream()
+    List<Problem> find(MetadataImage metadata, Stream<TopicPartition> partitions, Commands commands) {
+        List<CompletableFuture<Problem>> problems = partitions
                 .limit(ElectionAdvice.MAX_PARTITIONS)
                 .map(name -> explain(describe(metadata, name), commands))
                 .toList();

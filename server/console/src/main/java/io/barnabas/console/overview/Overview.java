@@ -116,6 +116,10 @@ public record Overview(
                 counted == 0 || counted >= running ? "on all brokers" : "on " + counted + " of " + running + " brokers";
         Map<String, Double> traffic = history.latest(Measure.TRAFFIC);
         Double messages = history.latest(Measure.MESSAGES).get("Messages");
+        int measured = history.latest(Measure.TOPIC_MESSAGES).size();
+        String topics = measured == 0 || measured >= metadata.topicCount()
+                ? "in all topics"
+                : "in " + Format.count(measured) + " of " + Format.count(metadata.topicCount(), "topic");
         Double lag = history.latest(Measure.LAG).get("Lag");
         return List.of(
                 new Fact(
@@ -128,7 +132,7 @@ public record Overview(
                         Format.count(metadata.topicCount()),
                         Format.count(survey.partitions(), "partition"),
                         false),
-                new Fact("New messages", messages == null ? UNKNOWN : Format.rate(messages), "in all topics", false),
+                new Fact("New messages", messages == null ? UNKNOWN : Format.rate(messages), topics, false),
                 new Fact("Produced", byteRate(traffic.get("Produced")), source, false),
                 new Fact("Consumed", byteRate(traffic.get("Consumed")), source, false),
                 new Fact(

@@ -1,5 +1,6 @@
 package io.barnabas.console.overview;
 
+import io.barnabas.common.InternalTopics;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.DescribeBalancerResponseData;
@@ -17,23 +18,30 @@ import io.barnabas.console.history.History;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
-import io.barnabas.console.page.Measure;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Problem;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.page.Sorting;
 import io.barnabas.console.page.Templates;
+import io.barnabas.diagnosis.InternalReplicas;
+import io.barnabas.diagnosis.LeaderProbe;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.BrokerView;
+import io.barnabas.server.config.keys.OffsetsConfigs;
 import io.barnabas.server.link.BrokerClient;
+import io.barnabas.storage.tier.MetadataRecords;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** The first page: the problems of the cluster, and its load. */
 public final class OverviewPage implements Page {
@@ -109,25 +117,23 @@ public final class OverviewPage implements Page {
                 reason + " This page may be outdated. If ZooKeeper does not run, start it on its machine, with the"
                         + " settings and the data that it had. For a service, use systemctl. For the shipped settings:",
                 "bin/zookeeper-server-start.sh -daemon config/zookeeper.properties")));
+        Map<String, Boolean> topics = new HashMap<>();
+        Predicate<String> isVisible = topic -> topics.computeIfAbsent(topic, user::maySeeTopic);
+        List<LeaderProbe.Failure> unserved = leaders.failures(metadata, survey.partitions());
         // First, because a missing key is the cause of partitions without a leader.
-        problems.addAll(encryption.find(survey, commands, user::maySeeTopic));
-        problems.addAll(PartitionProblems.find(
-                metadata,
-                survey,
-                commands,
-                topic -> user.maySee(AclOperation.DESCRIBE, ResourceType.TOPIC, topic),
-                this::minInSync,
-                leaderless,
-                leaders.failures(metadata, survey.partitions())));
-        problems.addAll(reported.find(metadata.brokers().keySet(), noZooKeeper.isEmpty(), commands, user::maySeeTopic));
+        problems.addAll(encryption.find(survey, commands, isVisible));
+        problems.addAll(
+                PartitionProblems.find(metadata, survey, commands, isVisible, settings::minIsrs, leaderless, unserved));
+        problems.addAll(silentFollowers(metadata, allDisks.keySet(), unserved, commands));
+        problems.addAll(
+                internalReplicas(metadata, broker.config().get(OffsetsConfigs.OFFSETS_TOPIC_REPLICATION_FACTOR)));
+        problems.addAll(reported.find(metadata.brokers().keySet(), noZooKeeper.isEmpty(), commands, isVisible));
         problems.addAll(DiskProblems.find(allDisks, survey, commands));
         problems.addAll(stalledMoves(status.running(), commands));
         status.demoted().forEach(id -> problems.add(demotion(id, commands)));
         problems.addAll(GroupProblems.find(
-                history.graphByMinute(
-                        Measure.GROUP_LAG,
-                        2 * GroupProblems.MINUTES,
-                        group -> user.maySee(AclOperation.DESCRIBE, ResourceType.GROUP, group)),
+                history.growingLags(),
+                group -> user.maySee(AclOperation.DESCRIBE, ResourceType.GROUP, group),
                 group -> groups.describe(List.of(group)).values().stream().anyMatch(GroupDescription::isShareGroup),
                 commands));
         // Broken links cause other problems, whose advice would mislead.
@@ -158,12 +164,37 @@ public final class OverviewPage implements Page {
                         commands.of("kafka-balance", "--status")));
     }
 
-    /** How many replicas of a topic must be in sync for producers with acks=all. 0 if it is not known. */
-    private int minInSync(String topic) {
-        return settings.request(topic).join().stream()
-                .filter(setting -> setting.name().equals("min.insync.replicas"))
-                .mapToInt(setting -> Integer.parseInt(setting.value()))
-                .findFirst()
-                .orElse(0);
+    /** Reports the brokers that do not answer, unless they are reported as leaders. Their own problems are unknown. */
+    static List<Problem> silentFollowers(
+            MetadataImage metadata, Set<Integer> answering, List<LeaderProbe.Failure> unserved, Commands commands) {
+        return metadata.brokers().keySet().stream()
+                .filter(id -> !answering.contains(id) && unserved.stream().noneMatch(failure -> failure.leader() == id))
+                .map(id -> new Problem(
+                        false,
+                        "Broker " + id + " does not answer this broker",
+                        "Its disks and its own problems are not shown here. This command asks all brokers directly:",
+                        commands.of("kafka-doctor", "--zookeeper HOST:PORT")))
+                .toList();
+    }
+
+    /** @param offsetsFactor the replication factor with which this broker would create the offsets topic */
+    static List<Problem> internalReplicas(MetadataImage metadata, int offsetsFactor) {
+        int brokers = metadata.brokers().size();
+        List<Problem> problems = new ArrayList<>();
+        if (metadata.topic(InternalTopics.GROUP_METADATA) == null) {
+            InternalReplicas.ofNewOffsetsTopic(offsetsFactor, brokers)
+                    .ifPresent(shortage -> problems.add(new Problem(
+                            false, "Consumer groups cannot work", shortage.title() + ". " + shortage.advice(), "")));
+        }
+        TopicImage tier = metadata.topic(MetadataRecords.TOPIC);
+        if (tier != null) {
+            InternalReplicas.ofTierMetadata(
+                            tier.name(),
+                            tier.partitions().stream()
+                                    .mapToInt(each -> each.replicas().size()),
+                            brokers)
+                    .ifPresent(shortage -> problems.add(new Problem(false, shortage.title(), shortage.advice(), "")));
+        }
+        return problems;
     }
 }

@@ -4,28 +4,35 @@ import io.barnabas.common.InternalTopics;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.cluster.PartitionSurvey;
+import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Problem;
 import io.barnabas.diagnosis.LeaderProbe;
+import io.barnabas.diagnosis.RackLoss;
+import io.barnabas.diagnosis.Redundancy;
+import io.barnabas.diagnosis.ReportedProblem;
+import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds problems of brokers and partitions in the metadata of the cluster. */
 final class PartitionProblems {
-    private static final int MAX_NAMES = 5;
-    /** Topics whose settings are read. */
-    private static final int MAX_TOPICS = 20;
+    /** Takes turns between the topics, so that a topic with many partitions does not keep the others from being named. */
+    private static final Comparator<TopicPartition> TOPICS_IN_TURN =
+            Comparator.comparingInt(TopicPartition::partition).thenComparing(TopicPartition::topic);
     /**
      * The fraction of leaders that may be on other replicas than the preferred ones. It is the default of
      * leader.imbalance.per.broker.percentage.
@@ -52,7 +59,7 @@ final class PartitionProblems {
      * Finds the problems, causes before their effects.
      *
      * @param isVisible whether the user may see a topic
-     * @param minInSync returns min.insync.replicas of a topic. It may block
+     * @param minInSync see {@link TopicSettings#minIsrs}
      * @param unserved the partitions for which their leaders have not told an offset
      */
     static List<Problem> find(
@@ -60,7 +67,7 @@ final class PartitionProblems {
             PartitionSurvey survey,
             Commands commands,
             Predicate<String> isVisible,
-            ToIntFunction<String> minInSync,
+            Function<Collection<String>, Map<String, Integer>> minInSync,
             LeaderlessProblems leaderless,
             List<LeaderProbe.Failure> unserved) {
         PartitionProblems found = new PartitionProblems(metadata, survey, commands, isVisible);
@@ -72,6 +79,7 @@ final class PartitionProblems {
         found.problems.addAll(first, found.stoppedBrokers());
         found.addReplicasThatCatchUp();
         found.addSingleCopies();
+        found.addRackLosses(minInSync);
         found.addImbalance();
         return found.problems;
     }
@@ -89,27 +97,24 @@ final class PartitionProblems {
     }
 
     private void addPartitionsWithoutLeader(LeaderlessProblems leaderless) {
-        PartitionSurvey.Kind lost = survey.withoutLeader();
-        if (lost.count() == 0) {
+        List<TopicPartition> lost = survey.withoutLeader();
+        if (lost.isEmpty()) {
             return;
         }
-        List<TopicPartition> visible = lost.named().stream()
-                .filter(partition -> isVisible.test(partition.topic()))
-                .toList();
-        List<Problem> explained = leaderless.find(metadata, visible, commands);
+        List<Problem> explained = leaderless.find(metadata, visible(lost), commands);
         List<Problem> outage = new ArrayList<>();
         outage.add(new Problem(
                 true,
-                partitions(lost.count()) + " without a leader",
-                "Clients cannot read or write " + names(lost.named(), lost.count())
+                partitions(lost.size()) + " without a leader",
+                "Clients cannot read or write " + names(lost)
                         + ". Start the brokers that do not run, with their data. "
-                        + (explained.size() < lost.count()
+                        + (explained.size() < lost.size()
                                 ? "This page explains only the first partitions. Others can wait for other brokers. "
                                 : "")
                         + "This command lists the partitions and their brokers:",
                 commands.of("kafka-topics", "--describe --unavailable-partitions")));
         outage.addAll(explained);
-        addOutage(lost.named(), outage);
+        addOutage(lost, outage);
     }
 
     /** Files the problems under a stopped broker if it explains all the partitions. Otherwise they stand alone. */
@@ -134,7 +139,7 @@ final class PartitionProblems {
             problems.add(new Problem(
                     true,
                     "Broker " + failure.leader() + " does not answer this broker",
-                    "It leads " + names(failure.partitions(), count)
+                    "It leads " + names(failure.partitions())
                             + ". If links to it are reported as broken, let it run."
                             + " Otherwise it may hang: stop it, so that other in-sync replicas take over. Its own"
                             + " problems are not shown here. This command asks all brokers directly:",
@@ -144,27 +149,38 @@ final class PartitionProblems {
         problems.add(new Problem(
                 true,
                 "Broker " + failure.leader() + " does not serve " + partitions(count) + " that it leads",
-                "Clients cannot read or write " + names(failure.partitions(), count) + ". " + failure.advice()
+                "Clients cannot read or write " + names(failure.partitions()) + ". " + failure.advice()
                         + " This command asks all leaders again:",
                 commands.of("kafka-doctor", "--zookeeper HOST:PORT")));
     }
 
-    private void addRefusedWrites(ToIntFunction<String> minInSync) {
-        List<String> topics = survey.incomplete().named().stream()
+    private void addRefusedWrites(Function<Collection<String>, Map<String, Integer>> minInSync) {
+        Map<String, Integer> minIsrs = minInSync.apply(survey.incomplete().stream()
                 .map(TopicPartition::topic)
                 .distinct()
-                .limit(MAX_TOPICS)
-                .toList();
+                .toList());
         List<TopicPartition> refusing = new ArrayList<>();
-        for (String topic : topics) {
-            int needed = minInSync.applyAsInt(topic);
-            survey.incomplete().named().stream()
-                    .filter(partition -> partition.topic().equals(topic))
-                    .filter(partition -> metadata.partition(topic, partition.partition())
-                                    .isr()
-                                    .size()
-                            < needed)
-                    .forEach(refusing::add);
+        List<TopicPartition> unknown = new ArrayList<>();
+        for (TopicPartition name : survey.incomplete()) {
+            PartitionImage partition = metadata.partition(name);
+            List<Integer> inSync = partition.isr().stream()
+                    .filter(metadata.brokers()::containsKey)
+                    .toList();
+            Integer minIsr = minIsrs.get(name.topic());
+            if (minIsr == null) {
+                unknown.add(name);
+            } else if (new Redundancy(partition.replicas().size(), inSync, minIsr).spareForWrites() < 0) {
+                refusing.add(name);
+            }
+        }
+        if (!unknown.isEmpty()) {
+            problems.add(new Problem(
+                    true,
+                    partitions(unknown.size()) + " may refuse writes",
+                    "Replicas are missing for " + names(unknown)
+                            + ", and min.insync.replicas cannot be read. ZooKeeper does not"
+                            + " answer, or the brokers' own user lacks DescribeConfigs on the topics. This command lists the partitions:",
+                    commands.of("kafka-topics", "--describe --under-replicated-partitions")));
         }
         if (!refusing.isEmpty()) {
             addOutage(
@@ -172,7 +188,7 @@ final class PartitionProblems {
                     List.of(new Problem(
                             true,
                             partitions(refusing.size()) + " with too few replicas in sync",
-                            "Producers with acks=all cannot write to " + names(refusing, refusing.size())
+                            "Producers with acks=all cannot write to " + names(refusing)
                                     + ", because fewer replicas are in sync than min.insync.replicas. Start brokers that do not"
                                     + " run, and wait until their replicas have caught up. This command lists the partitions:",
                             commands.of("kafka-topics", "--describe --under-min-isr-partitions"))));
@@ -214,18 +230,18 @@ final class PartitionProblems {
     }
 
     private void addReplicasThatCatchUp() {
-        PartitionSurvey.Kind behind = survey.catchingUp();
-        if (behind.count() > 0) {
-            String brokers = survey.loads().entrySet().stream()
+        List<TopicPartition> behind = survey.catchingUp();
+        if (!behind.isEmpty()) {
+            List<Integer> brokers = survey.loads().entrySet().stream()
                     .filter(load -> load.getValue().outOfSync() > 0
                             && metadata.brokers().containsKey(load.getKey()))
-                    .map(load -> load.getKey().toString())
-                    .limit(MAX_NAMES)
-                    .collect(Collectors.joining(", "));
+                    .map(Map.Entry::getKey)
+                    .toList();
             problems.add(new Problem(
                     false,
-                    partitions(behind.count()) + " with replicas that are behind",
-                    "Replicas on broker " + brokers + " do not have the newest messages yet. This is normal for some"
+                    partitions(behind.size()) + " with replicas that are behind",
+                    "Replicas on " + ReportedProblem.brokers(brokers)
+                            + " do not have the newest messages yet. This is normal for some"
                             + " minutes after a start or a reassignment. If it lasts, the disk or the network of the broker is"
                             + " too slow. This command lists the partitions:",
                     commands.of("kafka-topics", "--describe --under-replicated-partitions")));
@@ -255,6 +271,34 @@ final class PartitionProblems {
         }
     }
 
+    /** Reports the rack failures that a better placement would survive. The others are the choice of whoever made the topic. */
+    private void addRackLosses(Function<Collection<String>, Map<String, Integer>> minInSync) {
+        Map<Integer, String> racks =
+                RackLoss.racks(metadata.brokers().values(), BrokerRegistration::id, broker -> broker.rack()
+                        .orElse(null));
+        // The page refreshes itself, so it reads the settings only of topics for which they can matter.
+        Map<String, List<List<Integer>>> uneven = new TreeMap<>();
+        metadata.forEachTopic(topic -> {
+            List<List<Integer>> assignment =
+                    topic.partitions().stream().map(PartitionImage::replicas).toList();
+            if (!RackLoss.isSpread(assignment, racks)) {
+                uneven.put(topic.name(), assignment);
+            }
+        });
+        RackLoss.topicsByLoss(uneven, racks, minInSync.apply(uneven.keySet())).forEach((loss, topics) -> {
+            if (loss.isAvoidable()) {
+                problems.add(new Problem(
+                        false,
+                        loss.text(),
+                        "This affects " + Format.count(topics.size(), "topic")
+                                + ". The balancer can spread the replicas of "
+                                + Names.of(topics.stream().filter(isVisible), topics.size())
+                                + ". The page Balance shows its plan, and so does this command:",
+                        commands.of("kafka-balance", "--plan")));
+            }
+        });
+    }
+
     private void addImbalance() {
         if (survey.ledByOthers() > TOLERATED_IMBALANCE * survey.partitions()) {
             problems.add(new Problem(
@@ -272,17 +316,11 @@ final class PartitionProblems {
         return Format.count(count) + (count == 1 ? " partition" : " partitions");
     }
 
-    /** The first partitions that the user may see, and the number of the others. */
-    private String names(List<TopicPartition> partitions, int count) {
-        List<String> names = partitions.stream()
-                .filter(partition -> isVisible.test(partition.topic()))
-                .limit(MAX_NAMES)
-                .map(TopicPartition::toString)
-                .toList();
-        int others = count - names.size();
-        if (names.isEmpty()) {
-            return "them";
-        }
-        return String.join(", ", names) + (others == 0 ? "" : " and " + Format.count(others) + " more");
+    private Stream<TopicPartition> visible(List<TopicPartition> partitions) {
+        return partitions.stream().sorted(TOPICS_IN_TURN).filter(partition -> isVisible.test(partition.topic()));
+    }
+
+    private String names(List<TopicPartition> partitions) {
+        return Names.of(visible(partitions).map(TopicPartition::toString), partitions.size());
     }
 }

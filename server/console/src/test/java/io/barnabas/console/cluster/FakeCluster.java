@@ -5,6 +5,8 @@ import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
+import io.barnabas.common.message.DescribeAuditLogRequestData;
+import io.barnabas.common.message.DescribeAuditLogResponseData;
 import io.barnabas.common.message.DescribeEncryptionRequestData;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeGroupsRequestData;
@@ -217,6 +219,8 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
                     .setReplicas(all.replicas().stream()
                             .filter(log -> describe.topics().contains(log.topic()))
                             .toList());
+        } else if (request instanceof DescribeAuditLogRequestData) {
+            return new DescribeAuditLogResponseData();
         } else if (request instanceof DescribeTierRequestData) {
             return tier.get(brokerId);
         } else if (request instanceof ApiVersionsRequestData asked) {

@@ -8,10 +8,12 @@ import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataTopicS
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.metadata.MetadataCache;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** Describes clusters. */
 public final class FakeMetadata {
     private final MetadataCache cache = new MetadataCache();
+    private IntFunction<String> racks = id -> null;
 
     /** A cluster without topics. */
     public FakeMetadata(int controllerId, Integer... liveBrokers) {
@@ -22,6 +24,12 @@ public final class FakeMetadata {
                         .toList()));
     }
 
+    /** Gives the brokers racks, from the next partition on. */
+    public FakeMetadata inRacks(IntFunction<String> racks) {
+        this.racks = racks;
+        return this;
+    }
+
     /** Adds a partition. */
     public FakeMetadata with(
             String topic, int partition, int leader, List<Integer> replicas, List<Integer> isr, Integer... offline) {
@@ -29,7 +37,7 @@ public final class FakeMetadata {
         cache.update(new UpdateMetadataRequestData()
                 .setControllerId(image.controllerId())
                 .setLiveBrokers(image.brokers().keySet().stream()
-                        .map(id -> new UpdateMetadataBroker().setId(id))
+                        .map(id -> new UpdateMetadataBroker().setId(id).setRack(racks.apply(id)))
                         .toList())
                 .setTopicStates(List.of(new UpdateMetadataTopicState()
                         .setTopicName(topic)

@@ -23,7 +23,7 @@ public final class FakeHistory {
     /** A history with one sample of the cluster's lags. */
     public static History ofLags(FakeCluster cluster) {
         History history = new History();
-        history.add(1, Map.of(), Map.of(), new GroupLags(cluster.groups, cluster.offsets).update());
+        history.add(1, Map.of(), Map.of(), new GroupLags(cluster.groups, cluster.offsets).update(1));
         return history;
     }
 }

@@ -7,8 +7,10 @@ import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.groups.Lag;
 import io.barnabas.console.page.Graph;
 import io.barnabas.console.page.Measure;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class GroupLagsTest {
@@ -28,18 +30,19 @@ class GroupLagsTest {
     @Test
     void shouldSumTheLagOfPartitions() {
         cluster.group("billing", 0, Map.of(orders(0), 90L, orders(1), 95L, orders(2), 101L));
-        assertEquals(new GroupLags.Sample(Map.of("billing", Lag.of(15, true)), Lag.of(15, true)), lags.update());
+        assertEquals(
+                new GroupLags.Sample(Map.of("billing", Lag.of(15, true)), Lag.of(15, true), List.of()), lags.update(0));
 
         cluster.silent.add(2);
-        assertEquals("at least 15", lags.update().byGroup().get("billing").text());
+        assertEquals("at least 15", lags.update(0).byGroup().get("billing").text());
     }
 
     @Test
     void shouldForgetTheLagOfGroupsThatAreNotAvailable() {
         cluster.group("billing", 1, Map.of(orders(0), 90L));
-        lags.update();
+        lags.update(0);
         cluster.silent.add(2);
-        assertEquals(new GroupLags.Sample(Map.of(), Lag.of(0, false)), lags.update());
+        assertEquals(new GroupLags.Sample(Map.of(), Lag.of(0, false), List.of()), lags.update(0));
     }
 
     @Test
@@ -47,11 +50,11 @@ class GroupLagsTest {
         // Given
         History history = new History();
         cluster.group("billing", 0, Map.of(orders(0), 100L));
-        history.add(1, Map.of(), Map.of(), lags.update());
+        history.add(1, Map.of(), Map.of(), lags.update(0));
 
         // When
         cluster.group("billing", 0, Map.of(orders(0), 100L, orders(1), 100L, orders(2), 100L));
-        history.add(2, Map.of(), Map.of(), lags.update());
+        history.add(2, Map.of(), Map.of(), lags.update(0));
 
         // Then
         for (Measure measure : List.of(Measure.LAG, Measure.GROUP_LAG)) {
@@ -61,5 +64,42 @@ class GroupLagsTest {
                     points.stream().map(point -> point.qualifier(0)).toList());
             assertEquals(Map.of(), history.lowerLimits(measure));
         }
+    }
+
+    @Test
+    void shouldSeeEveryLagGrowIfTheGroupsAreReadInTurns() {
+        // Given
+        int groups = 2 * GroupLags.MAX_GROUPS;
+        IntStream.range(0, groups).forEach(id -> cluster.group("group-" + id, 0, Map.of(orders(0), 0L)));
+        History history = new History();
+
+        // When
+        for (int minute = 0; minute < 6; minute++) {
+            cluster.logs.get(orders(0))[1] += 10;
+            history.add(minute, Map.of(), Map.of(), lags.update(minute));
+        }
+
+        // Then
+        assertEquals(
+                Collections.nCopies(groups, "40 in 4"),
+                history.growingLags().stream()
+                        .map(each -> each.lag().value() - each.from() + " in " + each.durationMs())
+                        .toList());
+    }
+
+    @Test
+    void shouldEndAGrowthWhenTheLagStaysOrIsUnknown() {
+        cluster.group("billing", 1, Map.of(orders(0), 0L));
+        assertEquals(List.of(0, 1, 0, 1), List.of(growingAt(101), growingAt(102), growingAt(102), growingAt(103)));
+
+        cluster.silent.add(2);
+        growingAt(104);
+        cluster.silent.clear();
+        assertEquals(0, growingAt(105));
+    }
+
+    private int growingAt(long end) {
+        cluster.logs.get(orders(0))[1] = end;
+        return lags.update(end).growing().size();
     }
 }

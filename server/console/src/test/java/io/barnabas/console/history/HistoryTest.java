@@ -104,7 +104,6 @@ class HistoryTest {
         Graph graph = history.graph(Measure.LAG, 60, name -> true);
         assertEquals("[Lag] 00:00 0, 00:00 30, 00:01 60", text(graph));
         assertEquals("0,100 50,50 100,0", graph.sparkline("Lag"));
-        assertEquals("[Lag] 00:00 30, 00:01 60", text(history.graphByMinute(Measure.LAG, 60, name -> true)));
     }
 
     @Test

@@ -3,33 +3,30 @@ package io.barnabas.console.overview;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.console.groups.Lag;
+import io.barnabas.console.history.LagGrowth;
 import io.barnabas.console.page.Commands;
-import io.barnabas.console.page.Graph;
-import io.barnabas.console.page.Measure;
 import io.barnabas.console.page.Problem;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class GroupProblemsTest {
     private static final Commands SECURED = new Commands("host:9092", true);
 
-    private final BitSet lowerLimits = new BitSet();
     private boolean isShareGroup;
 
-    private List<Problem> find(float... lags) {
-        List<Graph.Point> points = new ArrayList<>();
-        for (float lag : lags) {
-            points.add(new Graph.Point(points.size(), new float[] {lag}, lowerLimits));
-        }
-        return GroupProblems.find(
-                new Graph(Measure.GROUP_LAG, List.of("my group"), points), group -> isShareGroup, SECURED);
+    private static LagGrowth growth(String group, Lag lag, int minutes) {
+        return new LagGrowth(group, lag, 100, 0, minutes * 60_000L);
+    }
+
+    private List<Problem> find(LagGrowth... growing) {
+        return GroupProblems.find(List.of(growing), group -> !group.equals("secret"), group -> isShareGroup, SECURED);
     }
 
     @Test
     void shouldFindALagThatGrowsForFiveMinutes() {
-        List<Problem> problems = find(0, 1_000, 2_000, 3_000, 4_000, 5_000, 6_000);
+        List<Problem> problems = find(growth("my group", Lag.of(6_000, true), 5));
         assertEquals("Consumer group my group falls behind", problems.get(0).title());
         assertEquals(
                 "bin/kafka-consumer-groups.sh --bootstrap-server host:9092 --command-config client.properties --describe"
@@ -39,25 +36,35 @@ class GroupProblemsTest {
 
     @Test
     void shouldTolerateOtherLags() {
-        assertEquals(List.of(), find(1_000, 2_000, 3_000), "too short");
-        assertEquals(List.of(), find(1, 2, 3, 4, 5, 6), "too small");
-        assertEquals(List.of(), find(1_000, 2_000, 3_000, 2_900, 4_000, 5_000), "it reads again");
-        assertEquals(List.of(), find(1_000, 2_000, Float.NaN, 3_000, 4_000, 5_000), "unknown");
-        assertEquals(List.of(), find());
+        assertEquals(
+                List.of(),
+                find(
+                        growth("short", Lag.of(6_000, true), 4),
+                        growth("small", Lag.of(999, true), 9),
+                        growth("secret", Lag.of(6_000, true), 9)));
     }
 
     @Test
     void shouldOfferTheToolOfShareGroupsForAShareGroup() {
         isShareGroup = true;
-        Problem problem = find(0, 1_000, 2_000, 3_000, 4_000, 5_000).get(0);
+        Problem problem = find(growth("my group", Lag.of(5_000, true), 5)).get(0);
         assertEquals("Share group my group falls behind", problem.title());
         assertTrue(problem.command().contains("kafka-share-groups.sh "), problem.command());
     }
 
     @Test
     void shouldSayThatALagIsALowerLimit() {
-        lowerLimits.set(0);
         assertTrue(
-                find(0, 1_000, 2_000, 3_000, 4_000, 5_000).get(0).explanation().startsWith("It has at least 5,000 "));
+                find(growth("g", Lag.of(5_000, false), 5)).get(0).explanation().startsWith("It has at least 5,000 "));
+    }
+
+    @Test
+    void shouldCountTheGroupsThatGetNoProblemOfTheirOwn() {
+        List<Problem> problems = find(IntStream.range(0, 300)
+                .mapToObj(id -> growth("g" + id, Lag.of(1_000 + id, true), 5))
+                .toArray(LagGrowth[]::new));
+
+        assertEquals("Consumer group g299 falls behind", problems.get(0).title());
+        assertEquals("295 more groups with a growing lag", problems.get(5).title());
     }
 }

@@ -145,4 +145,13 @@ class OverviewTest {
         // Then
         assertShows("Lag at least 0 messages to read", "billing at least 0", "00:00 at least 0");
     }
+
+    @Test
+    void shouldSayThatTheRateLacksTopics() {
+        cluster.topic("orders", List.of(1)).topic("payments", List.of(1));
+        history = FakeHistory.of(
+                Map.of(Measure.TOPIC_MESSAGES, Map.of("orders", 2.0), Measure.MESSAGES, Map.of("Messages", 2.0)));
+
+        assertShows("New messages 2/s in 1 of 2 topics");
+    }
 }

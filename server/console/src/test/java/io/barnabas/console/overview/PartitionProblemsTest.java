@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeConfigsRequestData;
+import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.common.message.OffsetForLeaderEpochRequestData;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData;
 import io.barnabas.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
@@ -13,16 +17,19 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.cluster.FakeMetadata;
 import io.barnabas.console.cluster.PartitionSurvey;
+import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
 import io.barnabas.diagnosis.LeaderProbe.Failure;
 import io.barnabas.diagnosis.LeaderlessPartition.Stored;
 import io.barnabas.metadata.EligibleReplicas;
+import io.barnabas.metadata.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,12 +57,23 @@ class PartitionProblemsTest {
     }
 
     private List<Problem> find(FakeMetadata metadata, int minInSync) {
+        return find(metadata.image(), topic -> minInSync);
+    }
+
+    private List<Problem> find(MetadataImage metadata, ToIntFunction<String> minInSync) {
+        cluster.sendResponse(DescribeConfigsRequestData.class, request -> new DescribeConfigsResponseData()
+                .setResults(request.resources().stream()
+                        .map(topic -> new DescribeConfigsResult()
+                                .setResourceName(topic.resourceName())
+                                .setConfigs(List.of(new DescribeConfigsResourceResult()
+                                        .setValue(Integer.toString(minInSync.applyAsInt(topic.resourceName()))))))
+                        .toList()));
         return PartitionProblems.find(
-                metadata.image(),
-                PartitionSurvey.of(metadata.image()),
+                metadata,
+                PartitionSurvey.of(metadata),
                 COMMANDS,
                 topic -> !topic.equals("secret"),
-                topic -> minInSync,
+                new TopicSettings(cluster.brokers, 2)::minIsrs,
                 new LeaderlessProblems(cluster.brokers, partition -> {
                     requested.add(partition.name());
                     return stored;
@@ -242,5 +260,59 @@ class PartitionProblemsTest {
         FakeMetadata metadata = new FakeMetadata(1, 1).with("orders", 0, -1, List.of(1, 3), List.of(1), 1, 3);
 
         assertTrue(titles(find(metadata, 1)).contains("1 partition without a leader"));
+    }
+
+    @Test
+    void shouldCheckEachOfTwoThousandTopicsForRefusedWrites() {
+        FakeMetadata metadata = new FakeMetadata(1, 1);
+        IntStream.range(0, 2_000).forEach(id -> metadata.with("t" + id, 0, 1, List.of(1, 3), List.of(1)));
+
+        assertEquals(List.of("2,000 partitions with too few replicas in sync"), titles(effects(metadata, 2)));
+        Problem one = find(metadata.image(), topic -> topic.equals("t1999") ? 2 : 1)
+                .get(0)
+                .effects()
+                .get(0);
+        assertTrue(one.explanation().contains("cannot write to t1999-0, because"), one::explanation);
+    }
+
+    @Test
+    void shouldNameEachTopicBeforeASecondPartition() {
+        FakeMetadata metadata = new FakeMetadata(1, 1).with("payments", 0, 1, List.of(1, 3), List.of(1, 3));
+        IntStream.range(0, 50).forEach(index -> metadata.with("a", index, 1, List.of(1, 3), List.of(1)));
+
+        String explanation = effects(metadata, 2).get(0).explanation();
+
+        assertTrue(explanation.contains("a-0, payments-0, a-1, a-2, a-3 and 46 more"), explanation);
+    }
+
+    @Test
+    void shouldNotAssumeThatWritesWorkIfTheSettingsCannotBeRead() {
+        cluster.silent.add(2);
+
+        Problem problem = find(new FakeMetadata(1, 1).with("orders", 0, 1, List.of(1, 3), List.of(1)), 1)
+                .get(1);
+
+        assertEquals("1 partition may refuse writes", problem.title());
+        assertTrue(problem.isSevere());
+    }
+
+    @Test
+    void shouldReportOnlyTheRackLossesThatAnotherPlacementAvoids() {
+        // Given: brokers 1 and 2 share a rack.
+        FakeMetadata metadata = new FakeMetadata(1, 1, 2, 3, 4)
+                .inRacks(id -> id <= 2 ? "a" : "rack-" + id)
+                .with("spread", 0, 1, List.of(1, 3, 4), List.of(1, 3, 4))
+                .with("single", 0, 1, List.of(1), List.of(1))
+                .with("orders", 0, 1, List.of(1, 2, 3), List.of(1, 2, 3))
+                .with("secret", 0, 1, List.of(1, 2, 3), List.of(1, 2, 3));
+
+        // Then
+        assertEquals(List.of(), find(metadata, 1));
+        List<Problem> problems = find(metadata, 2);
+        assertEquals(
+                List.of(
+                        "Losing rack a would stop writes with acks=all, because the replicas are not spread over the racks"),
+                titles(problems));
+        assertTrue(problems.get(0).explanation().contains("of orders and 1 more."), problems::toString);
     }
 }

@@ -3,6 +3,9 @@ package io.barnabas.console.overview;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.message.DescribeAuditLogRequestData;
+import io.barnabas.common.message.DescribeAuditLogResponseData;
+import io.barnabas.common.message.DescribeAuditLogResponseData.DescribedAuditFile;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeProblemsRequestData;
 import io.barnabas.common.message.DescribeProblemsResponseData;
@@ -71,5 +74,24 @@ class ReportedProblemsTest {
                 problem.explanation().contains("orders-0")
                         && !problem.explanation().contains("secret"),
                 problem.explanation());
+    }
+
+    @Test
+    void shouldReportABrokerThatIsMissingInTheAuditLog() {
+        // Given: broker 2 is Apache's.
+        FakeCluster cluster = new FakeCluster(1, 2);
+        cluster.encryption.put(1, new DescribeEncryptionResponseData());
+        cluster.sendResponse(DescribeProblemsRequestData.class, request -> new DescribeProblemsResponseData());
+        cluster.sendResponse(DescribeAuditLogRequestData.class, request -> new DescribeAuditLogResponseData()
+                .setFiles(List.of(new DescribedAuditFile().setProblem(null))));
+
+        // When
+        List<Problem> problems = new ReportedProblems(cluster.brokers)
+                .find(List.of(1, 2), true, new Commands("host:1", false), topic -> true);
+
+        // Then
+        assertEquals(
+                "Broker 2 does not audit the requests that it serves. It runs Apache Kafka.",
+                problems.get(0).explanation());
     }
 }
