@@ -45,6 +45,10 @@ final class AvroToJson {
         if (isPlain && PlainAvro.converts(schema)) {
             writePlain(schema);
             return;
+        } else if (isPlain && VariableScaleDecimal.is(schema)) {
+            int start = input.position();
+            writePlain(VariableScaleDecimal.show(input.readZigZag(), input.readBytes(input.readZigZag())), start);
+            return;
         }
         switch (schema.getType()) {
             case NULL -> json.writeNull();
@@ -70,7 +74,12 @@ final class AvroToJson {
                     case STRING -> new TextNode(input.readText(input.readZigZag()));
                     default -> new LongNode(input.readZigZag());
                 };
-        String text = PlainJson.text(PlainAvro.show(schema, stored));
+        writePlain(PlainAvro.show(schema, stored), start);
+    }
+
+    /** @param start the position of the stored value, which has been read */
+    private void writePlain(JsonNode plain, int start) throws IOException {
+        String text = PlainJson.text(plain);
         input.countChars(Math.max(0, text.length() - (input.position() - start)));
         json.writeRawValue(text);
     }

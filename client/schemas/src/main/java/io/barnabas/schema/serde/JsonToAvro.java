@@ -101,7 +101,10 @@ final class JsonToAvro {
             case UNION -> writeUnion(schema, value, path);
             case ARRAY -> writeArray(schema, value, path);
             case MAP -> writeMap(schema, value, path);
-            case RECORD -> writeRecord(schema, value, path);
+            case RECORD -> {
+                boolean isNumber = isPlain && defaultDepth == 0 && VariableScaleDecimal.is(schema);
+                writeRecord(schema, isNumber ? VariableScaleDecimal.toFields(value, path) : value, path);
+            }
         }
     }
 

@@ -175,6 +175,9 @@ final class PlainAvro {
 
     /** A type that has raw values can also be an object. */
     private static Set<JsonNodeType> jsonTypes(Schema schema) {
+        if (VariableScaleDecimal.is(schema)) {
+            return Set.of(JsonNodeType.NUMBER, JsonNodeType.OBJECT);
+        }
         AvroLogicalType logical = AvroLogicalType.of(schema);
         if (logical != null) {
             return switch (logical) {

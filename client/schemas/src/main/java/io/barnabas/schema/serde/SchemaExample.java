@@ -100,7 +100,7 @@ final class SchemaExample {
                             case ARRAY -> list(avro(schema.getElementType()));
                             case MAP -> with(JSON.objectNode(), "key", avro(schema.getValueType()));
                             case UNION -> union(schema);
-                            case RECORD -> record(schema);
+                            case RECORD -> VariableScaleDecimal.is(schema) ? JSON.numberNode(0) : record(schema);
                         });
     }
 

@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** In the tables, ' stands for ", and each record has the one field f. */
 class PlainJsonTest {
     private static final HexFormat HEX = HexFormat.of();
+    private static final String VARIABLE_SCALE_DECIMAL =
+            "{'type':'record','name':'io.debezium.data.VariableScaleDecimal',"
+                    + "'fields':[{'name':'scale','type':'int'},{'name':'value','type':'bytes'}]}";
 
     static final String PROTO_HEADER = Stream.of(
                     "google/protobuf/timestamp",
@@ -84,6 +87,10 @@ class PlainJsonTest {
             AVRO | bytes:decimal(19,2) | 107fffffffffffffff | 92233720368547758.07
             AVRO | fixed3:decimal(6,2) | ffff9c | -1.00
             AVRO | bytes:big-decimal | 080404e204 | 12.50
+            AVRO | VARIABLE | 04043232 | 128.50
+            AVRO | ['null',VARIABLE] | 020202ff | -0.1
+            AVRO | VARIABLE | 0400 | {'scale':2,'value':{'$raw':''}}
+            AVRO | VARIABLE | feffffff0f0201 | {'scale':2147483647,'value':{'$raw':'AQ=='}}
             AVRO | int:date | a6c502 | '2027-01-01'
             AVRO | int:time-millis | d00f | '00:00:01'
             AVRO | long:timestamp-micros | 01 | '1969-12-31T23:59:59.999999Z'
@@ -120,7 +127,7 @@ class PlainJsonTest {
             PROTOBUF | confluent.type.Decimal | 0a090a016418ffffffff07 | {'$raw':{'value':'ZA==','precision':0,'scale':2147483647}}
             """)
     void shouldShowAndAcceptTheSameForm(SchemaType format, String type, String hex, String value) throws Exception {
-        SchemaText schema = schema(format, type);
+        SchemaText schema = schema(format, type.replace("VARIABLE", VARIABLE_SCALE_DECIMAL));
 
         assertEquals(record(value), show(schema, HEX.parseHex(hex)));
         assertEquals(hex, HEX.formatHex(store(schema, record(value))));
