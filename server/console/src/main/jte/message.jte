@@ -6,6 +6,7 @@
 @param SearchForm form
 @param boolean isSingle
 @param boolean hasActions
+@param boolean isLive
 <tr>
   <td class="short utc">${row.time()}</td>
   <td class="number" data-name="Partition">${row.partition()}</td>
@@ -22,19 +23,21 @@
       <%-- The style sheet shows the next row while this is open, so that it has the width of the table. --%>
       <details open="${isSingle}">
         <summary>
+          @template.commitstate(state = row.state())
           @template.field(field = row.value(), ifMissing = "tombstone")
           @if(!row.note().isEmpty())
             <small>${row.note()}</small>
           @endif
-          @if(!row.headers().isEmpty())
-            <mark class="neutral">${Format.count(row.headers().size(), "header")}</mark>
+          @if(row.headerCount() > 0)
+            <mark class="neutral">${Format.count(row.headerCount(), "header")}</mark>
           @endif
         </summary>
       </details>
     </td>
   @endif
 </tr>
-@if(row.value() != null)
+<%-- In a tail, the script loads this row from the message's own page. --%>
+@if(row.value() != null && !isLive)
   <tr class="opened"><td colspan="${5 + form.columns().size()}">
     @template.opened(row = row, form = form, isSingle = isSingle, hasActions = hasActions)
   </td></tr>

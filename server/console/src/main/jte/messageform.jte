@@ -6,19 +6,25 @@
 <%-- The broker checks the fields. A browser could not show its own objection to a field that is folded away. --%>
 <form id="search" action="/messages" class="messages" novalidate>
   <input type="hidden" name="topic" value="${form.topic()}">
+  @if(!form.range().isEmpty())
+    <input type="hidden" name="range" value="${form.range()}">
+  @endif
   <input name="text" type="search" value="${form.text()}" placeholder="Find text" aria-label="Find text">
   <input name="filter" value="${form.filter()}" placeholder="Filter by field" aria-label="Filter by field" spellcheck="false" autocapitalize="off"
     aria-invalid="${isWrong ? "true" : "false"}" aria-describedby="${isWrong ? "mistake" : null}" autofocus="${isWrong}">
-  <button>@template.icon(name = "search")Search</button>
+  <button name="${page.live() == null ? null : "tail"}" value="0">@template.icon(name = "search")Search</button>
   <details class="form" name="options">
     <summary>Options</summary>
     <div>
       <label>Key <input name="key" value="${form.key()}" placeholder="any"></label>
       <label>Partition <input name="partition" type="number" min="0" max="${form.lastPartition()}" value="${form.partition()}" placeholder="all"></label>
-      <label>From offset <input name="offset" type="number" min="0" value="${form.offset()}" placeholder="latest"></label>
-      <label><span class="utc">From time (UTC)</span> <input name="time" type="datetime-local" step="1" value="${form.time()}"></label>
+      @if(page.live() == null)
+        <label>From offset <input name="offset" type="number" min="0" value="${form.offset()}" placeholder="latest"></label>
+        <label><span class="utc">From time (UTC)</span> <input name="time" type="datetime-local" step="1" value="${form.time()}"></label>
+      @endif
       @template.formatchoice(label = "Key format", name = SearchForm.KEY_FORMAT, chosen = form.keyFormat())
       @template.formatchoice(label = "Value format", name = SearchForm.VALUE_FORMAT, chosen = form.valueFormat())
+      <label class="check"><input type="checkbox" name="uncommitted" value="true" checked="${form.uncommitted()}"> Also show messages of aborted and open transactions</label>
       <button name="${page.live() == null ? null : "tail"}" value="0" class="plain">Apply</button>
     </div>
   </details>

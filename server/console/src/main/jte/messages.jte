@@ -11,27 +11,40 @@
   <div class="title results">
     <h2 class="utc">${page.title().isEmpty() ? "No result" : page.title()}</h2>
     @template.messagestatus(page = page, progress = page.progress())
-    @if(!page.isSingle() && page.live() == null)
+    @if(!page.isSingle())
       <nav class="choices" aria-label="Order">
-        <a href="${page.form().from("").address()}" aria-current="${page.form().hasStart() ? "false" : "true"}">Newest first</a>
+        <a href="${page.form().from("").address()}" aria-current="${page.form().hasStart() || page.live() != null ? "false" : "true"}">Newest first</a>
         <a href="${page.form().from("0").address()}" aria-current="${page.form().hasStart() ? "true" : "false"}">Oldest first</a>
-        <button form="search" name="tail" value="0" class="plain">Live tail</button>
+        @if(page.live() == null)
+          <button form="search" name="tail" value="0" class="plain">Live tail</button>
+        @endif
       </nav>
     @endif
   </div>
+  @if(page.live() != null)
+    <%-- Each step adds to this list, because a note among the rows leaves a busy page within a second. --%>
+    <div id="gaps" role="log" aria-label="Missed messages">
+      @if(page.live().gap() != null)
+        <p>@template.gap(gap = page.live().gap())</p>
+      @endif
+      @for(var loss : page.live().losses())
+        <p>${loss}</p>
+      @endfor
+    </div>
+  @endif
   @if(!page.rows().isEmpty() || page.hasMoreSteps())
-    <table class="messages">
+    <table class="${page.live() == null ? "messages" : "messages tail"}">
       <thead><tr><th class="utc">Time (UTC)</th><th class="number">Partition</th><th class="number">Offset</th><th>Key</th>
         @for(var column : page.form().columns())
           <th class="field">${column}</th>
         @endfor
         <th>Value</th></tr></thead>
       <tbody id="rows">
-      @if(page.live() != null && page.live().hasGap())
-        <tr><td colspan="${5 + page.form().columns().size()}" class="note"><em>Messages were left out here. A tail shows up to 50 each second.</em></td></tr>
+      @if(page.live() != null && page.live().gap() != null)
+        <tr><td colspan="${5 + page.form().columns().size()}" class="note">@template.gap(gap = page.live().gap())</td></tr>
       @endif
       @for(var row : page.rows())
-        @template.message(row = row, form = page.form(), isSingle = page.isSingle(), hasActions = frame.hasActions())
+        @template.message(row = row, form = page.form(), isSingle = page.isSingle(), hasActions = frame.hasActions(), isLive = page.live() != null)
       @endfor
       </tbody>
     </table>
@@ -42,7 +55,7 @@
     @elseif(page.title().isEmpty())
       <p class="empty">Correct the search, and start it again.</p>
     @elseif(page.live() == null && (page.progress() == null ? page.rows().isEmpty() : page.progress().found() == 0))
-      <p class="empty">No messages found.</p>
+      <p class="empty">No ${page.leftOut() == null ? "" : "committed "}messages found.</p>
     @endif
   </div>
   @if(frame.hasActions() && !page.isSingle() && page.live() == null && (!page.rows().isEmpty() || page.next() != null))

@@ -12,12 +12,16 @@
           <p role="alert">${problem}</p>
         @endfor
       @endif
-      @if(page.live() != null && page.live().next() == null)
-        <p><mark>The tail has stopped after ten minutes.</mark></p>
+      @if(page.live() != null && page.live().hasEnded())
+        <p><mark>The tail has stopped after ten minutes.</mark> <a href="${page.live().next()}">Continue from here</a></p>
       @elseif(page.live() != null)
-        <p id="step" hx-get="${page.live().next()}" hx-trigger="every 1s, resume" hx-sync="this:drop" hx-select="#rows > tr" hx-target="#rows"
-          hx-swap="afterbegin" hx-select-oob="#status"><mark class="good running">Live</mark><mark class="halted">Stopped</mark>
-          <span class="running">New messages appear at the top.</span></p>
+        <p id="step" hx-get="${page.live().next()}" hx-trigger="${page.live().behind() > 0 ? "load delay:30ms, " : ""}every 1s, resume" hx-sync="this:drop"
+          hx-select="#rows > tr" hx-target="#rows" hx-swap="afterbegin" hx-select-oob="#status,#gaps:afterbegin">
+          <mark class="good running">Live</mark><mark class="halted">Stopped</mark><mark class="paused">Paused</mark>
+          <%-- A busy tail is a step or two behind most of the time, and the text would flicker. --%>
+          <span class="running">${page.live().behind() > 2_000 ? "Catching up: " + Format.count(page.live().behind()) + " behind." : "The newest 1,000 rows stay."}</span>
+          <span class="paused">Close the message to continue.</span>
+        </p>
       @elseif(page.hasMoreSteps())
         <%-- The timer repeats a step that has failed. --%>
         <p id="step" class="search" hx-get="${progress.step()}" hx-trigger="load delay:200ms, every 2s, resume" hx-sync="this:drop" hx-select="#rows > tr"
@@ -29,6 +33,9 @@
           @endif
           <mark class="neutral running">Searching</mark><mark class="halted">Stopped</mark>
         </p>
+      @endif
+      @if(page.live() != null && page.live().skipped() > 0)
+        <p><mark>${Format.count(page.live().skipped())} skipped in all</mark></p>
       @endif
       @if(progress != null)
         <p>
@@ -46,6 +53,9 @@
           @endif
           <small>${progress.note()}</small>
         </p>
+      @endif
+      @if(page.leftOut() != null)
+        <p>${page.leftOut().title()} <a href="${page.leftOut().address()}">Show them too</a></p>
       @endif
     </div>
   </div>

@@ -13,6 +13,9 @@
       <a href="${row.address()}">Open on its own page</a>
     @endif
   </div>
+  @if(!row.state().explanation().isEmpty())
+    <p>@template.commitstate(state = row.state()) ${row.state().explanation()}</p>
+  @endif
   @if(!row.note().isEmpty())
     <p><mark>${row.note()}</mark></p>
   @endif

@@ -7,5 +7,5 @@
   @endfor
   <label>To topic <input name="to" required></label>
   <button>Preview</button>
-  <small class="hint">Copies all messages that this search finds, oldest first, and not only those on this page.</small>
+  <small class="hint">Copies all committed messages that this search finds, oldest first, and not only those on this page.</small>
 </form>

@@ -41,6 +41,8 @@ public final class PartitionOffsets {
     private static final int CONSUMER = -1;
     private static final int DEBUGGING_CONSUMER = -2;
     private static final int ANY_EPOCH = -1;
+    private static final byte READ_UNCOMMITTED = 0;
+    private static final byte READ_COMMITTED = 1;
 
     private final BiFunction<Integer, ListOffsetsRequestData, CompletableFuture<ListOffsetsResponseData>> sender;
     private final Supplier<MetadataImage> metadata;
@@ -80,7 +82,15 @@ public final class PartitionOffsets {
      * @return offsets; partitions without an answer are missing. It does not fail
      */
     public CompletableFuture<Map<TopicPartition, Long>> send(Collection<TopicPartition> partitions, long time) {
-        return send(metadata.get(), partitions, CONSUMER, tp -> partitionRequest(tp, time, ANY_EPOCH));
+        return send(
+                metadata.get(), partitions, CONSUMER, READ_UNCOMMITTED, tp -> partitionRequest(tp, time, ANY_EPOCH));
+    }
+
+    /** Finds the last stable offsets, at which partitions end for consumers with {@code read_committed}. Blocks like {@link #find}. */
+    public Map<TopicPartition, Long> findStable(Collection<TopicPartition> partitions) {
+        assert ThreadRules.mayBlock();
+        return send(metadata.get(), partitions, CONSUMER, READ_COMMITTED, tp -> partitionRequest(tp, LATEST, ANY_EPOCH))
+                .join();
     }
 
     /**
@@ -95,6 +105,7 @@ public final class PartitionOffsets {
                 image,
                 partitions,
                 committed ? CONSUMER : DEBUGGING_CONSUMER,
+                READ_UNCOMMITTED,
                 tp -> partitionRequest(tp, LATEST, image.partition(tp).leaderEpoch()));
     }
 
@@ -125,6 +136,7 @@ public final class PartitionOffsets {
             MetadataImage image,
             Collection<TopicPartition> partitions,
             int replicaId,
+            byte isolationLevel,
             Function<TopicPartition, ListOffsetsPartition> asked) {
         Map<Integer, List<TopicPartition>> byLeader = new HashMap<>();
         for (TopicPartition tp : partitions) {
@@ -139,7 +151,8 @@ public final class PartitionOffsets {
         byLeader.forEach((leader, led) -> {
             for (int from = 0; from < led.size(); from += MAX_IN_REQUEST) {
                 int to = Math.min(led.size(), from + MAX_IN_REQUEST);
-                answers.add(sender.apply(leader, request(led.subList(from, to), replicaId, asked))
+                ListOffsetsRequestData request = request(led.subList(from, to), replicaId, asked);
+                answers.add(sender.apply(leader, request.setIsolationLevel(isolationLevel))
                         .thenAccept(response -> add(response, offsets)));
             }
         });

@@ -9,6 +9,7 @@ import io.barnabas.console.action.MessageForm.Input;
 import io.barnabas.console.action.MessageSending.Content;
 import io.barnabas.console.action.MessageSending.Target;
 import io.barnabas.console.action.TopicSchemas.Part;
+import io.barnabas.console.messages.CommitState;
 import io.barnabas.console.messages.EditedText;
 import io.barnabas.console.messages.FieldFormat;
 import io.barnabas.console.messages.Message;
@@ -34,6 +35,8 @@ import java.util.function.Supplier;
  */
 final class MessageEditing {
     private static final String HEADER = "header";
+    private static final Set<FieldFormat> TEXT_FORMATS =
+            Set.of(FieldFormat.AUTOMATIC, FieldFormat.TEXT, FieldFormat.JSON);
 
     private final MessageSending sending;
     private final Supplier<SchemaEncoder> encoders;
@@ -74,7 +77,8 @@ final class MessageEditing {
                     parts.getOrDefault(Part.VALUE, stored.value()),
                     all,
                     stored.note(),
-                    true);
+                    true,
+                    stored.state());
         }
     }
 
@@ -87,14 +91,19 @@ final class MessageEditing {
             headers.add(input(HEADER + headers.size(), header.name(), header.value(), parts));
         }
         String target = request.parameter("to").isEmpty() ? topic : request.parameter("to");
+        List<String> notes = new ArrayList<>(List.of(
+                "This sends a new message. The key, the value and each header keep their stored bytes unless you edit them."
+                        + " Plain JSON is converted if the target topic needs a schema."));
+        if (message.state() != CommitState.COMMITTED) {
+            notes.add(message.state().explanation());
+        }
         return new MessageForm(
                 topic,
                 MessageSending.format(request, Part.KEY).parameter(),
                 MessageSending.format(request, Part.VALUE).parameter(),
                 input(Part.KEY.noun, Part.KEY.title(), message.key(), parts),
                 input(Part.VALUE.noun, Part.VALUE.title(), message.value(), parts),
-                List.of(
-                        "This sends a new message. The key, the value and each header keep their stored bytes unless you edit them."),
+                notes,
                 new MessageForm.Original(
                         message.partition(), message.offset(), new Content(message).checksum(), target, headers));
     }
@@ -163,11 +172,20 @@ final class MessageEditing {
         List<String> notes = new ArrayList<>();
         Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
         for (Part part : Part.values()) {
+            Encoded converted = convertPart(request, part, parts.get(part.noun), stored, target, notes);
+            if (converted != null) {
+                replace(part, converted, stored, false, target, edits);
+                edits.words.add("converted the " + part.noun + " to the schema of " + topic.name());
+                encoded.put(part, converted);
+                continue;
+            }
             Encoded result = parts.containsKey(part.noun)
                     ? editPart(request, part, parts.get(part.noun), target, notes)
                     : fillPart(request, part, target, notes);
             if (result != null) {
-                replace(part, result, stored, target, edits);
+                if (replace(part, result, stored, part.isIn(stored), target, edits)) {
+                    edits.words.add("edited the " + part.noun);
+                }
                 encoded.put(part, result.prefix().length == 0 ? null : result);
             } else if (isNull(request, part) && part.isIn(stored)) {
                 edits.parts.put(part, Field.of(null));
@@ -184,7 +202,8 @@ final class MessageEditing {
                         ? "You have changed nothing. The copy has the stored bytes of key, value and headers, and the present time."
                         : "You have " + String.join(", ", edits.words)
                                 + ". All other parts have their stored bytes. The copy has the present time.");
-        notes.addAll(target.warnings(stored));
+        target.encryptionWarning().ifPresent(notes::add);
+        CommitState state = stored.state();
         int to = edits.parts.containsKey(Part.KEY) && Part.KEY.isIn(edited)
                 ? MessageSending.partitionOf(edited.key().bytes(), topic)
                 : target.partitionFor(edited);
@@ -195,10 +214,10 @@ final class MessageEditing {
                 to,
                 new Content(edited),
                 encoded,
-                confirming ->
-                        new Content(edits.applyTo(sending.readAgain(confirming, from, partition, offset, checksum))));
+                confirming -> new Content(
+                        edits.applyTo(sending.readAgain(confirming, from, partition, offset, checksum, state))));
         return MessageSending.withFormats(
-                plan,
+                MessageSending.withState(plan, stored),
                 topic,
                 to,
                 Map.of(
@@ -210,6 +229,21 @@ final class MessageEditing {
 
     private static boolean isNull(Request request, Part part) {
         return request.isTrue(part == Part.KEY ? "keyless" : "tombstone");
+    }
+
+    /**
+     * Encodes a text without a schema, such as a dead letter in plain JSON, with the schema that the target needs. Returns null if
+     * the part is no such text, or the target takes it as it is.
+     */
+    private static Encoded convertPart(
+            Request request, Part part, StoredPart text, Message stored, Target target, List<String> notes) {
+        boolean isText = text != null
+                && text.text() != null
+                && TEXT_FORMATS.contains(MessageSending.format(request, part))
+                && request.parameters().containsKey(part.noun);
+        return isText && !isNull(request, part) && target.schemas.needsSchemaFor(part, stored)
+                ? target.schemas.encode(part, FieldFormat.AUTOMATIC, MessageSending.text(request, part.noun), notes)
+                : null;
     }
 
     /** Encodes a key or value like the stored one. Returns null if it was not edited. */
@@ -244,11 +278,17 @@ final class MessageEditing {
         return result != null ? result : new Encoded("none", text, new byte[0], text.getBytes(UTF_8));
     }
 
-    /** Replaces a key or value. Its schema is named where the stored message names it: in a header, or in the first bytes. */
-    private static void replace(Part part, Encoded result, Message stored, Target target, Edits edits) {
+    /**
+     * Replaces a key or value, and returns whether its bytes have changed.
+     *
+     * @param keepsSchema whether its schema is named where the stored message names it: in a header, or in the first bytes. Otherwise
+     *     it is named where the target's messages name it
+     */
+    private static boolean replace(
+            Part part, Encoded result, Message stored, boolean keepsSchema, Target target, Edits edits) {
         byte[] header = part.headerOf(stored);
         byte[] bytes = TopicSchemas.join(result.prefix(), result.payload());
-        if (result.prefix().length > 0 && part.isIn(stored)) {
+        if (result.prefix().length > 0 && keepsSchema) {
             // The stored header is copied, so the key or value has only what follows it.
             if (bytes.length < header.length || !Arrays.equals(header, Arrays.copyOf(bytes, header.length))) {
                 throw new ActionException("The " + part.noun + " cannot be edited, because the header " + part.header
@@ -260,10 +300,12 @@ final class MessageEditing {
             bytes = result.payload();
         }
         // Another spelling of the same key must not move the message to another partition.
-        if (!part.isIn(stored) || !Arrays.equals(bytes, part.of(stored).bytes())) {
+        boolean isChanged =
+                !part.isIn(stored) || !Arrays.equals(bytes, part.of(stored).bytes());
+        if (isChanged) {
             edits.parts.put(part, Field.of(bytes));
-            edits.words.add("edited the " + part.noun);
         }
+        return isChanged;
     }
 
     private static void editHeaders(Request request, Message stored, Map<String, StoredPart> parts, Edits edits) {

@@ -23,6 +23,7 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.action.MessageForm.Input;
 import io.barnabas.console.action.TopicSchemas.Part;
 import io.barnabas.console.cluster.TopicSettings;
+import io.barnabas.console.messages.CommitState;
 import io.barnabas.console.messages.FieldFormat;
 import io.barnabas.console.messages.FieldText;
 import io.barnabas.console.messages.Message;
@@ -263,19 +264,40 @@ final class MessageSending {
         Message message = read(user, from, partition, offset);
         Content content = new Content(message);
         int checksum = content.checksum();
+        CommitState state = message.state();
         Target target = new Target(from, topic, user);
-        Map<Part, Encoded> encoded = target.check(message);
+        Map<Part, Encoded> encoded = checkCopy(message, target);
         List<String> notes = new ArrayList<>(
                 List.of("The copy has the stored bytes of key, value and headers, and the present time."));
-        notes.addAll(target.warnings(message));
-        return plan(
+        target.encryptionWarning().ifPresent(notes::add);
+        ActionPlan plan = plan(
                 "Send message " + partition + " / " + offset + " of " + from + " again",
                 notes,
                 topic,
                 target.partitionFor(message),
                 content,
                 encoded,
-                confirming -> new Content(readAgain(confirming, from, partition, offset, checksum)));
+                confirming -> new Content(readAgain(confirming, from, partition, offset, checksum, state)));
+        return withState(plan, message);
+    }
+
+    /** Adds a warning to a plan that copies a message which consumers with {@code read_committed} do not get. */
+    static ActionPlan withState(ActionPlan plan, Message original) {
+        if (original.state() == CommitState.COMMITTED) {
+            return plan;
+        }
+        String warning = "The original is marked as \"" + original.state().label() + "\". "
+                + original.state().explanation()
+                + " The copy is outside of any transaction, so all consumers get it.";
+        return new ActionPlan(
+                plan.subject(),
+                plan.title(),
+                plan.warning() == null ? warning : warning + " " + plan.warning(),
+                plan.notes(),
+                plan.columns(),
+                plan.rows(),
+                plan.next(),
+                plan.change());
     }
 
     /** Reads a message that the user has seen. The topic can have been truncated or created again since then. */
@@ -285,6 +307,27 @@ final class MessageSending {
             throw new ActionException("Another message has this offset now. Nothing was sent.");
         }
         return message;
+    }
+
+    /** Also checks that the message was not aborted after a preview that showed this state. */
+    Message readAgain(User user, String topic, int partition, long offset, int checksum, CommitState shown) {
+        Message message = readAgain(user, topic, partition, offset, checksum);
+        if (message.state() == CommitState.ABORTED && shown != CommitState.ABORTED) {
+            throw new ActionException("The message's transaction was aborted since the preview. Nothing was sent.");
+        }
+        return message;
+    }
+
+    private static Map<Part, Encoded> checkCopy(Message message, Target target) {
+        try {
+            return target.check(message);
+        } catch (ActionException e) {
+            if (target.schemas.needsSchemaFor(Part.VALUE, message)) {
+                throw new ActionException(
+                        e.getMessage() + " \"Edit and send\" can convert JSON to the schema of the topic.");
+            }
+            throw e;
+        }
     }
 
     /** A topic that gets copies of stored messages, with its present settings and schemas. */
@@ -333,16 +376,6 @@ final class MessageSending {
             return Math.min(
                     Integer.parseInt(values.get("max.message.bytes").strip()),
                     Integer.parseInt(values.get("segment.bytes").strip()));
-        }
-
-        /** What a user should know before a copy of one message is sent. */
-        List<String> warnings(Message message) {
-            List<String> notes = new ArrayList<>();
-            if (!message.note().isEmpty()) {
-                notes.add(message.note() + ", which may have been aborted. The copy is outside of any transaction.");
-            }
-            encryptionWarning().ifPresent(notes::add);
-            return notes;
         }
 
         Optional<String> encryptionWarning() {

@@ -102,7 +102,7 @@ final class TopicSchemas {
         Map<Integer, Long> ends = new HashMap<>();
         topic.partitions().forEach(partition -> ends.put(partition.partitionIndex(), Long.MAX_VALUE));
         newest = search.search(
-                new MessageSearch.Query(topic.name(), ends, true, new Filter("", ""), EXAMPLES, EXAMPLE_BYTES));
+                new MessageSearch.Query(topic.name(), ends, true, Filter.everything(), EXAMPLES, EXAMPLE_BYTES));
     }
 
     /**
@@ -198,6 +198,19 @@ final class TopicSchemas {
             }
         }
         return encoded;
+    }
+
+    /** Whether a part of a stored message has no schema, and the topic does not take it like that. */
+    boolean needsSchemaFor(Part part, Message copy) {
+        if (!part.isIn(copy) || part.namesPossibleSchema(copy)) {
+            return false;
+        }
+        try {
+            check(part, copy);
+            return false;
+        } catch (ActionException e) {
+            return true;
+        }
     }
 
     /**

@@ -40,9 +40,10 @@ final class BackwardScan extends PartitionScan {
     private record Found(Message message, Tally upTo) {}
 
     /** @param maxPartBytes the size of an answer, unless there is less or a single batch is larger */
-    BackwardScan(int partition, long start, long before, int maxPartBytes, BatchSearch search, TopMessages selection) {
-        super(partition, search, selection);
-        this.start = start;
+    BackwardScan(
+            int partition, Extent extent, long before, int maxPartBytes, BatchSearch search, TopMessages selection) {
+        super(partition, extent, search, selection);
+        this.start = extent.start();
         this.end = before;
         this.maxPartBytes = maxPartBytes;
         this.step = selection.max();
@@ -51,7 +52,8 @@ final class BackwardScan extends PartitionScan {
 
     @Override
     long fetchOffset() {
-        return Math.max(start, end - step);
+        // The records on the two sides of the last stable offset need different fetches.
+        return Math.max(end > extent.stable() ? extent.stable() : start, end - step);
     }
 
     @Override
@@ -60,13 +62,13 @@ final class BackwardScan extends PartitionScan {
     }
 
     @Override
-    void searchPart(MemoryRecords records) {
-        searchAndSelect(records);
+    void searchPart(MemoryRecords records, CommitStates states) {
+        searchAndSelect(records, states);
         // Otherwise each of many partitions would hold a page of messages.
         found.clear();
     }
 
-    private void searchAndSelect(MemoryRecords records) {
+    private void searchAndSelect(MemoryRecords records, CommitStates states) {
         long from = fetchOffset();
         low = from;
         belowLow = new Tally();
@@ -78,7 +80,8 @@ final class BackwardScan extends PartitionScan {
             if (reached >= end) {
                 break;
             }
-            if (!search.search(partition, batch, from, end, searched, message -> keep(message, searched))) {
+            if (!search.search(
+                    partition, batch, states.of(batch), from, end, searched, message -> keep(message, searched))) {
                 return;
             }
             reached = batch.nextOffset();

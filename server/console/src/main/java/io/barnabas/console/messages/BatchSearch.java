@@ -18,7 +18,6 @@ import io.barnabas.console.page.Format;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.function.Predicate;
 
 /** Finds messages in fetched batches. A small batch can decompress to gigabytes, so memory and time are limited here, too. */
@@ -48,20 +47,31 @@ final class BatchSearch {
     /**
      * Finds the messages of a batch in the order of their offsets.
      *
+     * @param state that of the batch. Aborted matches are only counted, unless the filter includes them
      * @param from the first offset that counts
      * @param to the offset after the last one that counts
      * @param tally counts the records that were searched
      * @param found takes a message, and returns whether it wants more
      * @return whether all of them were searched: neither {@code found} nor the budget has ended the search
      */
-    boolean search(int partition, RecordBatch batch, long from, long to, Tally tally, Predicate<Message> found) {
+    boolean search(
+            int partition,
+            RecordBatch batch,
+            CommitState state,
+            long from,
+            long to,
+            Tally tally,
+            Predicate<Message> found) {
         next = Math.max(from, batch.headerOffset());
         try {
             batch.ensureValid();
             if (batch.isControlBatch()) {
                 // Compaction leaves empty batches.
-                boolean isShown =
-                        filter.isEmpty() && batch.count() > 0 && from <= batch.lastOffset() && batch.lastOffset() < to;
+                boolean isShown = filter.isEmpty()
+                        && filter.includesUncommitted()
+                        && batch.count() > 0
+                        && from <= batch.lastOffset()
+                        && batch.lastOffset() < to;
                 return !isShown || found.test(marker(partition, batch));
             }
             try (BatchReader reader = new BatchReader(inNewestFormat(batch), buffers, MAX_RECORD_BYTES)) {
@@ -74,9 +84,13 @@ final class BatchSearch {
                     next = reader.offset() + 1;
                     if (reader.offset() >= from && reader.offset() < to) {
                         Outcome outcome = filter.test(partition, reader);
-                        tally.add(outcome);
-                        if (outcome == Outcome.MATCH && !found.test(message(partition, batch, reader))) {
-                            return false;
+                        if (state != CommitState.ABORTED || filter.includesUncommitted()) {
+                            tally.add(outcome);
+                            if (outcome == Outcome.MATCH && !found.test(message(partition, state, reader))) {
+                                return false;
+                            }
+                        } else if (outcome == Outcome.MATCH) {
+                            tally.addAborted();
                         }
                     }
                 }
@@ -101,23 +115,18 @@ final class BatchSearch {
         return UpConverter.convertStored(batch, buffers);
     }
 
-    private Message message(int partition, RecordBatch batch, BatchReader reader) {
+    private Message message(int partition, CommitState state, BatchReader reader) {
         List<MessageHeader> headers = firstHeaders(reader);
-        StringJoiner note = new StringJoiner(". ");
-        if (headers.size() < reader.headerCount()) {
-            note.add("Cut after " + headers.size() + " of " + Format.count(reader.headerCount(), "header"));
-        }
-        if (batch.isTransactional()) {
-            note.add("In a transaction of producer " + batch.producerId());
-        }
+        String note = headers.size() < reader.headerCount()
+                ? "Cut after " + headers.size() + " of " + Format.count(reader.headerCount(), "header")
+                : "";
         Field key = field(reader.key(), reader.keySize());
         Field value = field(reader.value(), reader.valueSize());
         boolean isWhole = !key.isCut()
                 && !value.isCut()
                 && headers.size() == reader.headerCount()
                 && headers.stream().allMatch(BatchSearch::isWhole);
-        return new Message(
-                partition, reader.offset(), reader.timestamp(), key, value, headers, note.toString(), isWhole);
+        return new Message(partition, reader.offset(), reader.timestamp(), key, value, headers, note, isWhole, state);
     }
 
     /** Whether the header is exactly as stored. Brokers accept names that are not UTF-8, and decoding has replaced such bytes. */
@@ -141,9 +150,11 @@ final class BatchSearch {
     }
 
     private Field field(byte[] bytes, int size) {
-        return bytes == null
-                ? NO_FIELD
-                : new Field(size > maxFieldBytes ? Arrays.copyOf(bytes, maxFieldBytes) : bytes, size);
+        if (bytes == null) {
+            return NO_FIELD;
+        }
+        budget.onKept(Math.min(size, maxFieldBytes));
+        return new Field(size > maxFieldBytes ? Arrays.copyOf(bytes, maxFieldBytes) : bytes, size);
     }
 
     private static Message marker(int partition, RecordBatch batch) {
@@ -157,7 +168,16 @@ final class BatchSearch {
                         producer + " aborted its transaction. Consumers with read_committed skip its messages";
                     default -> "Control record of type " + type;
                 };
-        return new Message(partition, record.offset(), record.timestamp(), null, null, List.of(), note, false);
+        return new Message(
+                partition,
+                record.offset(),
+                record.timestamp(),
+                null,
+                null,
+                List.of(),
+                note,
+                false,
+                CommitState.COMMITTED);
     }
 
     private static Message unreadable(int partition, RecordBatch batch, long from, RuntimeException why) {
@@ -169,6 +189,7 @@ final class BatchSearch {
                 null,
                 List.of(),
                 "The messages from here to offset " + batch.lastOffset() + " cannot be shown: " + why.getMessage(),
-                false);
+                false,
+                CommitState.COMMITTED);
     }
 }

@@ -18,6 +18,7 @@ final class Budget {
     private final long startNs;
     private final IntSupplier loadedClasses;
     private long bytes;
+    private long keptBytesLeft = Long.MAX_VALUE;
     private int classes;
     private long checkedNs;
     private long countedNs;
@@ -44,6 +45,16 @@ final class Budget {
         bytes += size;
     }
 
+    /** Also limits the size of the messages that are found, which can be much larger than their compressed batches. */
+    Budget keepingAtMost(long maxKeptBytes) {
+        keptBytesLeft = maxKeptBytes;
+        return this;
+    }
+
+    void onKept(long size) {
+        keptBytesLeft -= size;
+    }
+
     boolean isSpent() {
         long nowNs = time.nanoseconds();
         int loaded = loadedClasses.getAsInt();
@@ -53,6 +64,7 @@ final class Budget {
         classes = loaded;
         checkedNs = nowNs;
         return bytes >= maxBytes
+                || keptBytesLeft <= 0
                 || TimeUnit.NANOSECONDS.toMillis(countedNs) >= maxMs
                 || TimeUnit.NANOSECONDS.toMillis(nowNs - startNs) >= Math.max(maxMs, MAX_MS_WITH_LOADING);
     }

@@ -109,7 +109,8 @@ public final class CommittedScan {
         try {
             for (RecordBatch batch : fetched.records().batches()) {
                 Predicate<Message> taker = committed.accepts(batch) ? found : message -> countAborted();
-                if (!batch.isControlBatch() && !batches.search(partition, batch, position, to, counts, taker)) {
+                if (!batch.isControlBatch()
+                        && !batches.search(partition, batch, CommitState.COMMITTED, position, to, counts, taker)) {
                     return Math.min(to, Math.max(position, batches.nextOffset()));
                 }
                 position = Math.max(position, batch.nextOffset());

@@ -10,8 +10,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes the decoded messages of a download as CSV (RFC 4180), in which a spreadsheet finds no formula. */
-record Csv(MessageDecoder decoder, List<String> columns) implements DownloadFormat {
+/**
+ * Writes the decoded messages of a download as CSV (RFC 4180), in which a spreadsheet finds no formula.
+ *
+ * @param hasStates whether it has a column that marks the uncommitted messages
+ */
+record Csv(MessageDecoder decoder, List<String> columns, boolean hasStates) implements DownloadFormat {
     /** Without it, Excel does not read UTF-8. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     /** Columns can contain each other, so a row could be many times as large as its message. Excel's cells hold little more. */
@@ -41,7 +45,11 @@ record Csv(MessageDecoder decoder, List<String> columns) implements DownloadForm
     }
 
     private List<String> titles() {
-        List<String> titles = new ArrayList<>(List.of("partition", "offset", "timestamp", "note", "key"));
+        List<String> titles = new ArrayList<>(List.of("partition", "offset", "timestamp", "note"));
+        if (hasStates) {
+            titles.add("transaction");
+        }
+        titles.add("key");
         titles.addAll(columns);
         titles.addAll(List.of("value", "headers"));
         return titles;
@@ -50,6 +58,9 @@ record Csv(MessageDecoder decoder, List<String> columns) implements DownloadForm
     @Override
     public String message(Message message) {
         List<String> notes = new ArrayList<>(message.note().isEmpty() ? List.of() : List.of(message.note()));
+        if (!hasStates && message.state() != CommitState.COMMITTED) {
+            notes.add("Transaction: " + message.state().label());
+        }
         List<String> content = message.value() == null ? List.of() : content(message, notes);
         List<String> cells = new ArrayList<>(List.of(
                 Integer.toString(message.partition()),
@@ -58,6 +69,9 @@ record Csv(MessageDecoder decoder, List<String> columns) implements DownloadForm
                         ? ""
                         : Instant.ofEpochMilli(message.timestamp()).toString(),
                 String.join(". ", notes)));
+        if (hasStates) {
+            cells.add(message.state().label());
+        }
         cells.addAll(content);
         return row(cells);
     }

@@ -3,17 +3,13 @@ package io.barnabas.console.messages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Failures;
-import io.barnabas.common.TopicPartition;
-import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Format;
 import io.barnabas.http.Body;
-import io.barnabas.server.link.PartitionOffsets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -34,9 +30,13 @@ final class Download implements Body {
     private static final Logger LOG = LoggerFactory.getLogger(Download.class);
     private static final int FETCH_BYTES = 256 << 10;
     private static final int PART_BYTES = 1 << 20;
+    // The limits for counting the messages in or after open transactions.
+    private static final long COUNT_BYTES = 64 << 20;
+    private static final long COUNT_MS = 2_000;
 
     private final MessageSearch search;
     private final User user;
+    private final MessageSearch.Query query;
     private final String topic;
     private final Budget budget;
     private final BatchSearch batches;
@@ -47,38 +47,42 @@ final class Download implements Body {
     private final NavigableMap<Integer, Long> positions = new TreeMap<>();
 
     private final Map<Integer, Long> ends = new TreeMap<>();
+    private final Map<Integer, Extent> extents = new TreeMap<>();
     private final Tally tally = new Tally();
     private final ByteArrayOutputStream part = new ByteArrayOutputStream();
     /** Whether more parts follow. The fields above belong to the thread that makes the part until this is done. */
     private CompletableFuture<Boolean> made = CompletableFuture.completedFuture(true);
 
-    /** @param onEnd called once, when the download uses no thread any more */
-    Download(MessageSearch search, User user, String topic, Filter filter, DownloadFormat format, Runnable onEnd) {
+    /**
+     * @param query its limit for the number of messages does not apply
+     * @param onEnd called once, when the download uses no thread any more
+     */
+    Download(MessageSearch search, User user, MessageSearch.Query query, DownloadFormat format, Runnable onEnd) {
         this.search = search;
         this.user = user;
-        this.topic = topic;
+        this.query = query;
+        this.topic = query.topic();
         this.budget = search.newBudget(MAX_BYTES, MAX_MS);
-        this.batches = new BatchSearch(filter, Message.MAX_WHOLE_FIELD_BYTES, budget);
-        this.decoder = filter.decoder();
+        this.batches = new BatchSearch(query.filter(), query.maxFieldBytes(), budget);
+        this.decoder = query.filter().decoder();
         this.format = format;
         this.onEnd = onEnd;
     }
 
-    /** Begins at these offsets, by partition. Call once. */
-    Download start(Map<Integer, Long> from, PartitionOffsets offsets) {
+    /** Call once. */
+    Download start() {
         makePart(() -> {
             write(format.header());
-            List<TopicPartition> partitions = from.keySet().stream()
-                    .map(partition -> new TopicPartition(topic, partition))
-                    .toList();
-            Map<TopicPartition, Long> starts = offsets.find(partitions, PartitionOffsets.EARLIEST);
-            offsets.find(starts.keySet(), PartitionOffsets.LATEST).forEach((tp, end) -> {
-                ends.put(tp.partition(), end);
-                positions.put(tp.partition(), Math.max(starts.get(tp), from.get(tp.partition())));
+            extents.putAll(search.extents(topic, query.positions().keySet()));
+            query.positions().forEach((partition, from) -> {
+                Extent extent = extents.get(partition);
+                if (extent == null) {
+                    giveUp(partition, MessageSearch.SILENT_LEADER);
+                } else {
+                    ends.put(partition, query.endOf(partition, extent.endFor(query.filter())));
+                    positions.put(partition, extent.clamp(from));
+                }
             });
-            from.keySet().stream()
-                    .filter(partition -> !ends.containsKey(partition))
-                    .forEach(partition -> giveUp(partition, null));
         });
         return this;
     }
@@ -152,34 +156,42 @@ final class Download implements Body {
             write(format.note("The filter skipped " + String.join(", ", tally.skipped()) + "."));
         }
         if (positions.isEmpty()) {
+            tally.add(search.countUnstable(query, extents, search.newBudget(COUNT_BYTES, COUNT_MS)));
+            if (!tally.leftOut().isEmpty()) {
+                write(format.note(tally.leftOut()));
+            }
             decoder.problems().forEach(problem -> write(format.problem(problem, Map.of())));
         }
     }
 
     private void read(int partition) {
-        MessageSearch.Fetched fetched = search.fetch(topic, partition, positions.get(partition), FETCH_BYTES);
-        if (fetched == null || fetched.error() != Errors.NONE) {
-            giveUp(partition, fetched == null ? null : fetched.error());
+        long from = positions.get(partition);
+        Extent extent = extents.get(partition);
+        boolean isStable = from < extent.stable();
+        MessageSearch.Fetched fetched = search.fetch(topic, partition, from, FETCH_BYTES, isStable);
+        String problem = MessageSearch.problem(fetched, from, isStable);
+        if (problem != null) {
+            giveUp(partition, problem);
             return;
         }
         budget.onFetched(fetched.records().sizeInBytes());
-        if (fetched.records().firstBatch() == null && !search.mayBeRemote(topic, partition, positions.get(partition))) {
-            positions.remove(partition);
+        if (fetched.records().firstBatch() == null && !search.mayBeRemote(topic, partition, from)) {
+            positions.put(partition, isStable ? extent.stable() : extent.end());
         }
+        CommitStates states = search.states(topic, partition, extent, fetched, isStable, budget);
+        long end = ends.get(partition);
         for (RecordBatch batch : fetched.records().batches()) {
-            if (!batches.search(partition, batch, positions.get(partition), ends.get(partition), tally, this::add)) {
+            if (!batches.search(partition, batch, states.of(batch), positions.get(partition), end, tally, this::add)) {
                 return;
             }
             positions.merge(partition, batch.nextOffset(), Math::max);
         }
     }
 
-    /** @param error null if the leader does not answer */
-    private void giveUp(int partition, Errors error) {
+    private void giveUp(int partition, String problem) {
         Long next = positions.remove(partition);
         write(format.problem(
-                "Partition " + partition + ": " + (error == null ? "Its leader does not answer." : error.message()),
-                next == null ? Map.of() : Map.of(partition, next)));
+                "Partition " + partition + ": " + problem, next == null ? Map.of() : Map.of(partition, next)));
     }
 
     private boolean add(Message message) {

@@ -26,18 +26,27 @@ public final class Filter {
 
     private final FieldFilter fields;
     private final MessageDecoder decoder;
+    private final boolean includesUncommitted;
 
     /**
+     * Selects among the committed messages.
+     *
      * @param key the exact key; empty for any
      * @param text a part of the bytes of the key, the value or a header, or of the value of a decoded field; empty for any
      * @throws IllegalArgumentException with a sentence for the user if the text is too long
      */
     public Filter(String key, String text) {
-        this(key, text, null, MessageDecoder.plain());
+        this(key, text, null, MessageDecoder.plain(), false);
+    }
+
+    /** Selects all records, whether they are committed or not. */
+    public static Filter everything() {
+        return new Filter("", "", null, MessageDecoder.plain(), true);
     }
 
     /** @param fields an expression that must also be true; null if there is none */
-    Filter(String key, String text, FieldFilter fields, MessageDecoder decoder) {
+    Filter(String key, String text, FieldFilter fields, MessageDecoder decoder, boolean includesUncommitted) {
+        this.includesUncommitted = includesUncommitted;
         this.fields = fields;
         this.decoder = decoder;
         FieldFormat format = decoder.keyFormat();
@@ -58,9 +67,14 @@ public final class Filter {
         return new String(bytes, ISO_8859_1);
     }
 
-    /** Whether it selects everything. */
+    /** Whether it selects records of any content. */
     public boolean isEmpty() {
         return key == null && keyJson == null && text.isEmpty() && fields == null;
+    }
+
+    /** Whether it also selects the records that consumers with {@code read_committed} do not get. */
+    boolean includesUncommitted() {
+        return includesUncommitted;
     }
 
     MessageDecoder decoder() {

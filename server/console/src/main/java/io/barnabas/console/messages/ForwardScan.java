@@ -10,8 +10,15 @@ final class ForwardScan extends PartitionScan {
     private long position;
     private long rank = Long.MIN_VALUE;
 
-    ForwardScan(int partition, long from, long end, int partBytes, BatchSearch search, TopMessages selection) {
-        super(partition, search, selection);
+    ForwardScan(
+            int partition,
+            Extent extent,
+            long from,
+            long end,
+            int partBytes,
+            BatchSearch search,
+            TopMessages selection) {
+        super(partition, extent, search, selection);
         this.position = from;
         this.end = end;
         this.partBytes = partBytes;
@@ -28,12 +35,12 @@ final class ForwardScan extends PartitionScan {
     }
 
     @Override
-    void searchPart(MemoryRecords records) {
+    void searchPart(MemoryRecords records, CommitStates states) {
         if (records.firstBatch() == null) {
-            position = end;
+            position = isStable() ? Math.min(end, extent.stable()) : end;
         }
         for (RecordBatch batch : records.batches()) {
-            if (!search.search(partition, batch, position, end, tally, this::add)) {
+            if (!search.search(partition, batch, states.of(batch), position, end, tally, this::add)) {
                 if (!isStopped()) {
                     // A slow filter can need several pages for one batch.
                     position = Math.max(position, search.nextOffset());

@@ -33,6 +33,9 @@ record JsonLines(MessageDecoder decoder) implements DownloadFormat {
         line.put("partition", message.partition());
         line.put("offset", message.offset());
         line.put("timestamp", message.timestamp());
+        if (message.state() != CommitState.COMMITTED) {
+            line.put("transaction", message.state().label());
+        }
         if (message.value() != null) {
             if (decoder == null) {
                 put(line, "key", message.key());

@@ -15,6 +15,7 @@ import java.util.List;
  * @param value null for a note
  * @param note what is special about the record; empty if nothing is
  * @param isWhole whether key, value and headers are exactly the stored ones. False for a note
+ * @param state {@code COMMITTED} for a note
  */
 public record Message(
         int partition,
@@ -24,7 +25,8 @@ public record Message(
         Field value,
         List<MessageHeader> headers,
         String note,
-        boolean isWhole) {
+        boolean isWhole,
+        CommitState state) {
     /** The largest key or value that can be downloaded or sent again. It is twice a topic's default limit for a batch. */
     static final int MAX_WHOLE_FIELD_BYTES = 2 << 20;
 

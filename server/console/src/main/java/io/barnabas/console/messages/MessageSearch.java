@@ -2,6 +2,9 @@ package io.barnabas.console.messages;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeProducersRequestData;
+import io.barnabas.common.message.DescribeProducersRequestData.TopicRequest;
+import io.barnabas.common.message.DescribeProducersResponseData;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchPartition;
 import io.barnabas.common.message.FetchRequestData.FetchTopic;
@@ -9,12 +12,14 @@ import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.record.RecordBatch;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,11 +27,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Finds messages of a topic. It reads what consumers with {@code read_uncommitted} read, so open and aborted transactions are
- * visible. Thread-safe.
+ * Finds messages of a topic. Unless the filter includes uncommitted messages, it finds those that a consumer with
+ * {@code read_committed} gets. Thread-safe.
  */
 public final class MessageSearch {
     /** The last version that addresses topics by name. */
@@ -35,6 +41,12 @@ public final class MessageSearch {
     private static final int CONSUMER = -1;
     /** The size of a fetch. A broker sends more only if one batch is larger. */
     private static final int MAX_FETCH_BYTES = 1 << 20;
+
+    /** The size of a fetch that looks for the markers of transactions. */
+    private static final int MARKER_FETCH_BYTES = 256 << 10;
+
+    static final String SILENT_LEADER = "Its leader does not answer.";
+    static final String CUT = "The page was cut, because the messages take too long to read.";
 
     private final BrokerClient brokers;
     private final Supplier<MetadataImage> metadata;
@@ -55,6 +67,7 @@ public final class MessageSearch {
      * @param newestFirst whether it finds the messages before the positions, instead of those from there on
      * @param maxMessages how many it finds at most
      * @param maxFieldBytes how much of each key, value and header it returns at most
+     * @param until the offsets at which a search forwards ends, for the partitions that it must not search to their ends
      */
     public record Query(
             String topic,
@@ -62,14 +75,30 @@ public final class MessageSearch {
             boolean newestFirst,
             Filter filter,
             int maxMessages,
-            int maxFieldBytes) {}
+            int maxFieldBytes,
+            Map<Integer, Long> until) {
+        public Query(
+                String topic,
+                Map<Integer, Long> positions,
+                boolean newestFirst,
+                Filter filter,
+                int maxMessages,
+                int maxFieldBytes) {
+            this(topic, positions, newestFirst, filter, maxMessages, maxFieldBytes, Map.of());
+        }
+
+        /** Where the search ends in a partition that has this end. */
+        long endOf(int partition, long end) {
+            return Math.min(end, until.getOrDefault(partition, end));
+        }
+    }
 
     /**
      * What was found.
      *
      * @param messages the newest one is the first if the query says so, otherwise the last
      * @param next positions for the next part. It is empty if everything was searched
-     * @param ends the end offsets of the partitions when the search began. Those whose leaders have not answered are
+     * @param extents the offsets of the partitions when the search began. Those whose leaders have not answered are
      *     missing
      * @param tally the counts of the records that were compared with the filter
      * @param left the number of offsets that the next parts have
@@ -78,7 +107,7 @@ public final class MessageSearch {
     public record Result(
             List<Message> messages,
             Map<Integer, Long> next,
-            Map<Integer, Long> ends,
+            Map<Integer, Extent> extents,
             Tally tally,
             long left,
             List<String> problems) {}
@@ -91,8 +120,8 @@ public final class MessageSearch {
     Result search(Query query, Budget budget) {
         TopMessages selection = new TopMessages(query.maxMessages(), query.newestFirst());
         Map<Integer, String> problems = new TreeMap<>();
-        Map<Integer, Long> ends = new TreeMap<>();
-        List<PartitionScan> scans = scans(query, budget, selection, ends, problems);
+        Map<Integer, Extent> extents = extents(query.topic(), query.positions().keySet());
+        List<PartitionScan> scans = scans(query, budget, selection, extents, problems);
         List<PartitionScan> open = open(scans);
         while (!open.isEmpty() && !budget.isSpent() && !isComplete(selection, open)) {
             searchNext(query.topic(), open, budget, problems);
@@ -100,28 +129,126 @@ public final class MessageSearch {
         }
         // A partition whose leader has not answered keeps its position.
         Map<Integer, Long> next = new TreeMap<>(query.positions());
-        next.keySet().removeAll(ends.keySet());
+        next.keySet().removeAll(extents.keySet());
         scans.stream().filter(scan -> !scan.isExhausted()).forEach(scan -> next.put(scan.partition, scan.position()));
         List<String> sentences = new ArrayList<>();
         problems.forEach((partition, problem) -> sentences.add("Partition " + partition + ": " + problem));
         // A search with a filter is expected to end like this, and has its own summary.
         if (query.filter().isEmpty() && !open.isEmpty() && !isComplete(selection, open)) {
-            sentences.add("The page was cut, because the messages take too long to read.");
+            sentences.add(CUT);
         }
         Tally tally = new Tally();
         scans.forEach(scan -> tally.add(scan.tally));
         long left = scans.stream().mapToLong(scan -> Math.max(0, scan.left())).sum();
-        return new Result(selection.takeAll(), next, ends, tally, left, sentences);
+        return new Result(selection.takeAll(), next, extents, tally, left, sentences);
     }
 
     /** Reads one message, as completely as possible. Returns null if it is not there, or its leader does not answer. */
     public Message read(String topic, int partition, long offset) {
         Query query = new Query(
-                topic, Map.of(partition, offset), false, new Filter("", ""), 1, Message.MAX_WHOLE_FIELD_BYTES);
+                topic, Map.of(partition, offset), false, Filter.everything(), 1, Message.MAX_WHOLE_FIELD_BYTES);
         return search(query).messages().stream()
                 .filter(message -> message.offset() == offset)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Asks the leaders for the offsets of partitions. Those whose leaders do not answer are missing. */
+    Map<Integer, Extent> extents(String topic, Collection<Integer> numbers) {
+        List<TopicPartition> partitions = numbers.stream()
+                .map(number -> new TopicPartition(topic, number))
+                .toList();
+        CompletableFuture<Map<TopicPartition, Long>> starts = offsets.send(partitions, PartitionOffsets.EARLIEST);
+        Map<TopicPartition, Long> ends = offsets.find(partitions, PartitionOffsets.LATEST);
+        Map<Integer, Extent> extents = new TreeMap<>();
+        // This comes after the ends. Otherwise the messages that arrive in between would seem to follow an open
+        // transaction.
+        offsets.findStable(ends.keySet()).forEach((tp, stable) -> {
+            Long start = starts.join().get(tp);
+            Long end = ends.get(tp);
+            if (start != null && end != null) {
+                extents.put(tp.partition(), new Extent(start, Math.max(start, Math.min(stable, end)), end));
+            }
+        });
+        return extents;
+    }
+
+    /**
+     * Counts the matches in or after open transactions that a query leaves out. A hanging transaction can have gigabytes behind it,
+     * so this has a budget of its own, and counts only offsets beyond that.
+     */
+    Tally countUnstable(Query query, Map<Integer, Extent> extents, Budget budget) {
+        Tally tally = new Tally();
+        if (query.filter().includesUncommitted()) {
+            return tally;
+        }
+        BatchSearch search = new BatchSearch(query.filter(), 0, budget);
+        extents.forEach((partition, extent) -> {
+            long position = extent.clamp(query.positions().get(partition));
+            long from = query.newestFirst() ? extent.stable() : Math.max(extent.stable(), position);
+            long to = query.newestFirst() ? position : query.endOf(partition, extent.end());
+            while (from < to && !budget.isSpent()) {
+                long next = countPart(query.topic(), partition, from, to, search, budget, tally);
+                if (next == from) {
+                    break;
+                }
+                from = next;
+            }
+            tally.addUnstable(0, Math.max(0, to - from));
+        });
+        return tally;
+    }
+
+    /** Returns the first offset that was not counted. */
+    private long countPart(
+            String topic, int partition, long from, long to, BatchSearch search, Budget budget, Tally tally) {
+        Fetched part = fetch(topic, partition, from, MAX_FETCH_BYTES, false);
+        if (part == null) {
+            return from;
+        }
+        budget.onFetched(part.records().sizeInBytes());
+        Predicate<Message> count = message -> {
+            tally.addUnstable(1, 0);
+            return true;
+        };
+        long next = from;
+        for (RecordBatch batch : part.records().batches()) {
+            if (!search.search(partition, batch, CommitState.OPEN, next, to, new Tally(), count)) {
+                return Math.max(next, search.nextOffset());
+            }
+            next = Math.max(next, batch.nextOffset());
+        }
+        return next;
+    }
+
+    /** @param isStable whether the part was fetched with {@code read_committed} */
+    CommitStates states(String topic, int partition, Extent extent, Fetched part, boolean isStable, Budget budget) {
+        if (isStable) {
+            return CommitStates.ofStable(part);
+        }
+        return CommitStates.ofUnstable(part.records(), extent.end(), () -> openTransactions(topic, partition), next -> {
+            Fetched ahead = budget.isSpent() ? null : fetch(topic, partition, next, MARKER_FETCH_BYTES, false);
+            budget.onFetched(ahead == null ? 0 : ahead.records().sizeInBytes());
+            return ahead;
+        });
+    }
+
+    /** The first offset of each open transaction, by producer. It is empty if the leader does not answer. */
+    private Map<Long, Long> openTransactions(String topic, int partition) {
+        DescribeProducersRequestData request = new DescribeProducersRequestData()
+                .setTopics(List.of(new TopicRequest().setName(topic).setPartitionIndexes(List.of(partition))));
+        Map<Long, Long> open = BrokerClient.await(
+                brokers.send(leader(topic, partition), request, 0, (DescribeProducersResponseData response) -> {
+                    Map<Long, Long> firstOffsets = new HashMap<>();
+                    response.topics().stream()
+                            .flatMap(each -> each.partitions().stream())
+                            .flatMap(each -> each.activeProducers().stream())
+                            .filter(producer -> producer.currentTxnStartOffset() >= 0)
+                            .forEach(producer ->
+                                    firstOffsets.put(producer.producerId(), producer.currentTxnStartOffset()));
+                    return firstOffsets;
+                }));
+        return Objects.requireNonNullElse(open, Map.of());
     }
 
     /** A budget that begins now. */
@@ -148,65 +275,61 @@ public final class MessageSearch {
             Query query,
             Budget budget,
             TopMessages selection,
-            Map<Integer, Long> knownEnds,
+            Map<Integer, Extent> extents,
             Map<Integer, String> problems) {
-        List<TopicPartition> partitions = query.positions().keySet().stream()
-                .map(partition -> new TopicPartition(query.topic(), partition))
-                .toList();
-        CompletableFuture<Map<TopicPartition, Long>> starts = offsets.send(partitions, PartitionOffsets.EARLIEST);
-        Map<TopicPartition, Long> ends = offsets.find(partitions, PartitionOffsets.LATEST);
         BatchSearch search = new BatchSearch(query.filter(), query.maxFieldBytes(), budget);
-        int partBytes = Math.max(PartitionScan.MIN_PART_BYTES, MAX_FETCH_BYTES / Math.max(1, partitions.size()));
+        int partBytes = Math.max(
+                PartitionScan.MIN_PART_BYTES,
+                MAX_FETCH_BYTES / Math.max(1, query.positions().size()));
         List<PartitionScan> scans = new ArrayList<>();
-        for (TopicPartition tp : partitions) {
-            Long start = starts.join().get(tp);
-            Long end = ends.get(tp);
-            if (start == null || end == null) {
-                problems.put(tp.partition(), "Its leader does not answer.");
-                continue;
+        query.positions().forEach((partition, position) -> {
+            Extent extent = extents.get(partition);
+            if (extent == null) {
+                problems.put(partition, SILENT_LEADER);
+                return;
             }
-            knownEnds.put(tp.partition(), end);
-            long position = Math.max(start, Math.min(end, query.positions().get(tp.partition())));
+            long from = extent.clamp(position);
+            long end = query.endOf(partition, extent.endFor(query.filter()));
             scans.add(
                     query.newestFirst()
-                            ? new BackwardScan(tp.partition(), start, position, partBytes, search, selection)
-                            : new ForwardScan(tp.partition(), position, end, partBytes, search, selection));
-        }
+                            ? new BackwardScan(partition, extent, Math.min(from, end), partBytes, search, selection)
+                            : new ForwardScan(partition, extent, from, end, partBytes, search, selection));
+        });
         return scans;
     }
 
+    /** The partitions that can share a fetch request. */
+    private record Source(int leader, boolean isStable) {}
+
     /** Fetches and searches the next part of each partition. */
     private void searchNext(String topic, List<PartitionScan> open, Budget budget, Map<Integer, String> problems) {
-        Map<Integer, List<PartitionScan>> byLeader = new HashMap<>();
+        Map<Source, List<PartitionScan>> bySource = new HashMap<>();
         // An answer has room for the first partitions only, so those that have waited longest are first.
-        open.stream().sorted(Comparator.comparingInt(PartitionScan::parts)).forEach(scan -> byLeader.computeIfAbsent(
-                        leader(topic, scan.partition), id -> new ArrayList<>())
+        open.stream().sorted(Comparator.comparingInt(PartitionScan::parts)).forEach(scan -> bySource.computeIfAbsent(
+                        new Source(leader(topic, scan.partition), scan.isStable()), source -> new ArrayList<>())
                 .add(scan));
-        Map<Integer, CompletableFuture<Map<Integer, Fetched>>> answers = new HashMap<>();
-        byLeader.forEach((leader, scans) -> answers.put(
-                leader,
+        Map<Source, CompletableFuture<Map<Integer, Fetched>>> answers = new HashMap<>();
+        bySource.forEach((source, scans) -> answers.put(
+                source,
                 fetch(
-                        leader,
+                        source.leader(),
                         topic,
                         scans.stream()
                                 .map(scan -> part(scan.partition, scan.fetchOffset(), scan.partBytes()))
                                 .toList(),
-                        false)));
-        answers.forEach((leader, answer) -> {
+                        source.isStable())));
+        answers.forEach((source, answer) -> {
             Map<Integer, Fetched> parts = BrokerClient.await(answer);
-            List<PartitionScan> scans = byLeader.get(leader);
+            List<PartitionScan> scans = bySource.get(source);
             // Next to other records, those of a partition may be missing because they are not read from the disk yet.
             boolean isEmpty = parts != null
                     && parts.values().stream()
                             .allMatch(part -> part.records().sizeInBytes() == 0 && part.error() == Errors.NONE);
             for (PartitionScan scan : scans) {
                 Fetched part = parts == null ? null : parts.get(scan.partition);
-                if (part == null || part.error() != Errors.NONE) {
-                    problems.put(
-                            scan.partition,
-                            part == null
-                                    ? "Its leader does not answer."
-                                    : part.error().message());
+                String problem = problem(part, scan.fetchOffset(), source.isStable());
+                if (problem != null) {
+                    problems.put(scan.partition, problem);
                     scan.stop();
                 } else if (part.records().firstBatch() != null
                         || (isEmpty
@@ -215,11 +338,26 @@ public final class MessageSearch {
                     budget.onFetched(part.records().sizeInBytes());
                     // The messages of another partition can have made this one unnecessary.
                     if (!scan.isStopped()) {
-                        scan.searchPart(part.records());
+                        scan.searchPart(
+                                part.records(),
+                                states(topic, scan.partition, scan.extent, part, source.isStable(), budget));
                     }
                 }
             }
         });
+    }
+
+    /** Says why a fetch from this offset has failed. Returns null if it has not. */
+    static String problem(Fetched part, long offset, boolean isStable) {
+        if (part == null) {
+            return SILENT_LEADER;
+        } else if (part.error() != Errors.NONE) {
+            return part.error().message();
+        }
+        // A new leader can have a lower last stable offset for a moment. Its empty response is not the end of the
+        // partition.
+        boolean isBehind = isStable && part.lastStableOffset() >= 0 && part.lastStableOffset() <= offset;
+        return isBehind && part.records().firstBatch() == null ? "Its leader has changed. Try again." : null;
     }
 
     /** Whether an empty part may only mean that the remote store is slow. */
@@ -231,10 +369,6 @@ public final class MessageSearch {
     record Fetched(Errors error, MemoryRecords records, long lastStableOffset, List<AbortedTransaction> aborted) {}
 
     /** Fetches a part of one partition. Returns null if its leader does not answer. */
-    Fetched fetch(String topic, int partition, long offset, int maxBytes) {
-        return fetch(topic, partition, offset, maxBytes, false);
-    }
-
     Fetched fetch(String topic, int partition, long offset, int maxBytes, boolean readCommitted) {
         Fetched first = fetchOnce(topic, partition, offset, maxBytes, readCommitted);
         // Callers take an empty part for the end of the partition, but a leader waits only once for its disk.

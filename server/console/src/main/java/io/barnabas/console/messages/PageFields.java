@@ -44,6 +44,14 @@ final class PageFields {
         return text;
     }
 
+    /** Only the first line, which needs no share of the limit. */
+    FieldText line(DecodedField field) {
+        int before = charsLeft;
+        FieldText text = text(field);
+        charsLeft = before;
+        return new FieldText(text.line(), "", text.note(), text.isMissing());
+    }
+
     HeaderRow header(Message.MessageHeader header) {
         DecodedField decoded = decoder().header(header);
         return HeaderRow.of(header.name(), decoded, text(decoded));

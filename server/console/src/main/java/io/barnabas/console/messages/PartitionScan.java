@@ -8,6 +8,7 @@ abstract class PartitionScan {
     static final int MIN_PART_BYTES = 64 << 10;
 
     final int partition;
+    final Extent extent;
     final BatchSearch search;
     final TopMessages selection;
 
@@ -17,8 +18,9 @@ abstract class PartitionScan {
     private boolean stopped;
     private int parts;
 
-    PartitionScan(int partition, BatchSearch search, TopMessages selection) {
+    PartitionScan(int partition, Extent extent, BatchSearch search, TopMessages selection) {
         this.partition = partition;
+        this.extent = extent;
         this.search = search;
         this.selection = selection;
     }
@@ -30,7 +32,7 @@ abstract class PartitionScan {
     abstract int partBytes();
 
     /** Searches a part that begins with the batch of {@link #fetchOffset}. */
-    abstract void searchPart(MemoryRecords records);
+    abstract void searchPart(MemoryRecords records, CommitStates states);
 
     /** A message was found but not selected. The next page continues with it. */
     abstract void stopAt(long offset);
@@ -51,6 +53,11 @@ abstract class PartitionScan {
             stopAt(offset);
             tally = before;
         });
+    }
+
+    /** Whether the next part is below the last stable offset, where a fetch with {@code read_committed} gets it. */
+    final boolean isStable() {
+        return fetchOffset() < extent.stable();
     }
 
     final boolean isExhausted() {

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * @param filter an expression in CEL
  * @param keyFormat the parameter of a {@link FieldFormat}, as is the next one
  * @param columns the paths of the fields that have columns of their own
+ * @param uncommitted whether the search includes the messages that consumers with {@code read_committed} do not get
+ * @param range the text of the {@link OffsetRanges} to which the search is limited; empty for none
  */
 public record SearchForm(
         String topic,
@@ -29,7 +31,9 @@ public record SearchForm(
         String filter,
         String keyFormat,
         String valueFormat,
-        List<String> columns) {
+        List<String> columns,
+        boolean uncommitted,
+        String range) {
     public static final String KEY_FORMAT = "keyFormat";
     public static final String VALUE_FORMAT = "valueFormat";
 
@@ -37,12 +41,14 @@ public record SearchForm(
     static final String TOPIC = "topic";
     static final String PARTITION = "partition";
     static final String OFFSET = "offset";
+    static final String RANGE = "range";
 
     private static final String TIME = "time";
     private static final String KEY = "key";
     private static final String TEXT = "text";
     private static final String FILTER = "filter";
     private static final String COLUMNS = "columns";
+    private static final String UNCOMMITTED = "uncommitted";
 
     public static SearchForm of(Request request, int lastPartition) {
         return new SearchForm(
@@ -62,7 +68,9 @@ public record SearchForm(
                         .map(column -> JsonFields.withDots(column.strip()))
                         .filter(column -> !column.isEmpty())
                         .distinct()
-                        .toList());
+                        .toList(),
+                request.isTrue(UNCOMMITTED),
+                request.parameter(RANGE));
     }
 
     /**
@@ -74,23 +82,58 @@ public record SearchForm(
     public Filter toFilter(SchemaDecoder schemas) throws ParseException {
         MessageDecoder decoder =
                 new MessageDecoder(topic, FieldFormat.of(keyFormat), FieldFormat.of(valueFormat), schemas);
-        return new Filter(key, text, filter.isEmpty() ? null : SchemaLibraries.filter(filter), decoder);
+        return new Filter(key, text, filter.isEmpty() ? null : SchemaLibraries.filter(filter), decoder, uncommitted);
     }
 
     /** The same formats and columns for all messages of the topic. */
     public SearchForm withoutSearch() {
-        return new SearchForm(topic, "", lastPartition, "", "", "", "", "", keyFormat, valueFormat, columns);
+        return new SearchForm(topic, "", lastPartition, "", "", "", "", "", keyFormat, valueFormat, columns, false, "");
+    }
+
+    /** The same search, which also finds uncommitted messages. */
+    public SearchForm withUncommitted() {
+        return new SearchForm(
+                topic,
+                partition,
+                lastPartition,
+                offset,
+                time,
+                key,
+                text,
+                filter,
+                keyFormat,
+                valueFormat,
+                columns,
+                true,
+                range);
+    }
+
+    /** @throws IllegalArgumentException with a sentence for the user if the parameter is wrong */
+    OffsetRanges ranges() {
+        return MessagesPage.checked(range, OffsetRanges::parse);
     }
 
     /** The same search from another offset on, or back from the latest message if that is empty. */
     public SearchForm from(String start) {
         return new SearchForm(
-                topic, partition, lastPartition, start, "", key, text, filter, keyFormat, valueFormat, columns);
+                topic,
+                partition,
+                lastPartition,
+                start,
+                "",
+                key,
+                text,
+                filter,
+                keyFormat,
+                valueFormat,
+                columns,
+                uncommitted,
+                "");
     }
 
-    /** Whether it names an offset or a time to begin at. */
+    /** Whether it names an offset, a time or a range to begin at. */
     public boolean hasStart() {
-        return !(offset + time).isEmpty();
+        return !(offset + time + range).isEmpty();
     }
 
     /** All parameters that are not empty. */
@@ -106,6 +149,8 @@ public record SearchForm(
         all.put(KEY_FORMAT, keyFormat);
         all.put(VALUE_FORMAT, valueFormat);
         all.put(COLUMNS, String.join(",", columns));
+        all.put(UNCOMMITTED, uncommitted ? "true" : "");
+        all.put(RANGE, range);
         all.values().removeIf(String::isEmpty);
         return all;
     }
@@ -122,6 +167,8 @@ public record SearchForm(
                         case TIME -> "From " + value.replace('T', ' ') + " UTC";
                         case KEY_FORMAT -> "Keys as " + titleOf(value);
                         case VALUE_FORMAT -> "Values as " + titleOf(value);
+                        case UNCOMMITTED -> "With aborted and open";
+                        case RANGE -> "Skipped by a live tail";
                         default -> null;
                     };
             if (title != null) {

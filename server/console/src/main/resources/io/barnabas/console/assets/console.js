@@ -250,9 +250,41 @@ function addCopyButtons() {
   });
 }
 
-/** A live tail adds rows at the top. A message has two, of which the second is shown when it is opened. */
+/** Twice the messages of a tail's step. */
+const MAX_TAIL_ROWS = 1000;
+const MAX_GAPS = 100;
+const tailRows = document.querySelector("table.tail > #rows");
+
+/** A live tail adds rows at the top. A message that was opened has a second row, which must not stay without the first one. */
 function dropOldMessages() {
-  document.querySelectorAll("#rows > tr:nth-child(n + 501 of :not(.opened)), #rows > tr:nth-child(n + 501 of :not(.opened)) ~ tr").forEach((row) => row.remove());
+  if (!tailRows) return;
+  [...tailRows.children].slice(MAX_TAIL_ROWS).forEach((row) => {
+    row.querySelectorAll("code.json").forEach((code) => uncolored.unobserve(code));
+    row.remove();
+  });
+  [...document.getElementById("gaps").children].slice(MAX_GAPS).forEach((gap) => gap.remove());
+}
+
+/** A tail pauses while a message is open, because new rows would push it away. Its rows have no details until they are opened. */
+async function onTailToggle({ target }) {
+  if (!target.matches("td.value > details")) return;
+  document.getElementById("run").classList.toggle("reading", isReadingTail());
+  const row = target.closest("tr");
+  const isLoaded = () => row.nextElementSibling?.matches(".opened");
+  if (!target.open || isLoaded()) return;
+  const address = row.querySelector("a").href;
+  await htmx.ajax("GET", address, { source: row, target: row, swap: "afterend", select: "#rows > .opened" }).catch(() => {});
+  // The message's own page says why it is missing.
+  if (!isLoaded() && target.open && !row.matches(".htmx-request")) location.assign(address);
+}
+
+function isReadingTail() {
+  return Boolean(tailRows?.querySelector("td.value > [open]"));
+}
+
+/** The next step repeats a dropped one, because the positions are in the part of the page that a step replaces. */
+function holdTail(event) {
+  if (event.detail.target === tailRows && isReadingTail()) event.preventDefault();
 }
 
 /** A name with its colon, a string, a number, or a constant. A line of a list can end within a string. */
@@ -294,12 +326,19 @@ function colorJson(code) {
   }
 }
 
-/** A page has many values, so those in closed rows wait until they are opened. */
-function colorVisibleJson() {
-  for (const code of document.querySelectorAll("code.json:not(.colored)")) {
-    if (!code.checkVisibility()) continue;
-    code.classList.add("colored");
+/** A page has many values, so each waits until it is near the window. Asking each for its visibility would force a layout each time. */
+const uncolored = new IntersectionObserver((changes) => {
+  for (const { target: code, isIntersecting } of changes) {
+    if (!isIntersecting) continue;
+    uncolored.unobserve(code);
     if (code.textContent.length <= MAX_COLORED) colorJson(code);
+  }
+}, { rootMargin: "300px" });
+
+function colorVisibleJson() {
+  for (const code of document.querySelectorAll("code.json:not(.watched)")) {
+    code.classList.add("watched");
+    uncolored.observe(code);
   }
 }
 
@@ -341,7 +380,7 @@ function stopOrResume({ target: button }) {
 }
 
 document.getElementById("stop")?.addEventListener("click", stopOrResume);
-document.addEventListener("toggle", colorVisibleJson, true);
+tailRows?.addEventListener("toggle", onTailToggle, true);
 document.addEventListener("click", toggleMessage);
 document.addEventListener("keydown", moveBetweenMessages);
 
@@ -359,9 +398,9 @@ function wrapTables() {
 }
 
 function onNewContent() {
+  dropOldMessages();
   convertTexts(".utc:not([data-utc])");
   wrapTables();
-  dropOldMessages();
   drawGraphs();
   addCopyButtons();
   colorVisibleJson();
@@ -373,7 +412,7 @@ function pauseLivePart(event) {
   const selection = getSelection();
   const isSelecting = !selection.isCollapsed && event.target.contains(selection.anchorNode);
   const isEditing = event.target.querySelector("details.form[open], :is(input, select, textarea):focus");
-  if (isTimer && (document.hidden || isSelecting || isEditing) && !event.target.matches(".search")) event.preventDefault();
+  if (isTimer && (document.hidden || isSelecting || isEditing) && !event.target.matches(".search, #rows > tr")) event.preventDefault();
   if (event.target.closest(".stopped")) event.preventDefault();
 }
 
@@ -474,6 +513,8 @@ systemIsDark.addEventListener("change", redrawGraphs);
 document.getElementById("theme").addEventListener("click", switchTheme);
 document.getElementById("back")?.addEventListener("click", goBack);
 document.addEventListener("keydown", onKey);
+document.addEventListener("htmx:beforeRequest", holdTail);
+document.addEventListener("htmx:beforeSwap", holdTail);
 document.addEventListener("htmx:beforeSwap", keepView);
 document.addEventListener("htmx:beforeSwap", keepFocus);
 document.addEventListener("htmx:afterSwap", onNewContent);

@@ -18,6 +18,7 @@ import io.barnabas.common.message.ProduceResponseData;
 import io.barnabas.common.message.ProduceResponseData.PartitionProduceResponse;
 import io.barnabas.common.message.ProduceResponseData.TopicProduceResponse;
 import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fills in the form "Edit and send" as a browser does, and compares the bytes that are sent. */
@@ -61,6 +63,7 @@ class MessageEditingTest {
 
     private final FakeCluster cluster = new FakeCluster(1)
             .topic("orders", List.of(1), List.of(1), List.of(1))
+            .topic("avro", List.of(1))
             .topic("other", List.of(1));
     private final FakeLogs logs = new FakeLogs(cluster);
     private final FakeTopics topics = new FakeTopics(cluster, 0);
@@ -88,7 +91,9 @@ class MessageEditingTest {
 
         @Override
         public Encoded encode(String topic, boolean isKey, byte[] example, String json) {
-            return null;
+            return topic.equals("avro") && !isKey
+                    ? new Encoded("schema 5", json, bytes(SCHEMA), bytes(json.replaceAll("\\s", "")))
+                    : null;
         }
 
         @Override
@@ -103,7 +108,12 @@ class MessageEditingTest {
 
         @Override
         public Function<byte[], Encoded> checker(String topic, boolean isKey) {
-            return data -> null;
+            return data -> {
+                if (topic.equals("avro") && !isKey && data[0] != 0) {
+                    throw new IllegalArgumentException("It has no schema.");
+                }
+                return null;
+            };
         }
     }
 
@@ -274,6 +284,34 @@ class MessageEditingTest {
 
         assertEquals(List.of(SCHEMA + "2", "{}", "__value_schema_id=" + SCHEMA), sent.subList(1, sent.size()));
         assertHas("The fields of the value that you did not edit keep their data, but not their exact bytes", preview);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 1", "'', 2", "json, 2"})
+    void shouldConvertPlainJsonForATopicWithASchema(String format, String amount) {
+        store("k", "{\"amount\":1}", header("h", "1"));
+        Map<String, String> form = open(format);
+        form.putAll(Map.of("to", "avro", "value", form.get("value").replace("1", amount)));
+
+        assertHas("converted the value to the schema of avro", send(form));
+
+        assertEquals(List.of("0", "k", SCHEMA + "{\"amount\":" + amount + "}", "h=1"), sent);
+        assertHas("can convert JSON", show("/actions/resend", form));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/actions/resend", "/actions/edit"})
+    void shouldWarnOfAnUncommittedOriginal(String action) {
+        logs.append("orders", 1, 7, "v");
+        Map<String, String> form = open("");
+        String preview = show(action, form);
+        assertHas("Its transaction is open", preview);
+
+        logs.endTransaction("orders", 1, 7, ControlRecordType.ABORT);
+
+        assertHas("was aborted since the preview", confirm(preview));
+        assertEquals(List.of(), sent);
+        assertHas("Its transaction was aborted", show(action, form));
     }
 
     @Test

@@ -35,7 +35,7 @@ class BatchSearchTest {
         BatchSearch search = new BatchSearch(new Filter("", ""), 100, new Budget(Time.SYSTEM, 0, 0));
 
         // When
-        assertFalse(search.search(0, records.firstBatch(), 5, 7, new Tally(), message -> true));
+        assertFalse(search.search(0, records.firstBatch(), CommitState.COMMITTED, 5, 7, new Tally(), message -> true));
 
         // Then
         assertEquals(5, search.nextOffset());

@@ -30,7 +30,7 @@ class CoordinatorJsonTest {
         Field value = hex("0003 000000000000002a 00000005 0000 0000000000000009");
         MessageDecoder decoder =
                 new MessageDecoder(OFFSETS, FieldFormat.AUTOMATIC, FieldFormat.AUTOMATIC, SchemaDecoder.NONE);
-        Message message = new Message(0, 0, 0, key, value, List.of(), "", true);
+        Message message = new Message(0, 0, 0, key, value, List.of(), "", true, CommitState.COMMITTED);
 
         assertEquals(
                 "{'group':'g','topic':'t','partition':2,'type':'OffsetCommit'}",

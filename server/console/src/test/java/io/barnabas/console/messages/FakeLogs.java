@@ -1,6 +1,13 @@
 package io.barnabas.console.messages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeProducersRequestData;
+import io.barnabas.common.message.DescribeProducersResponseData;
+import io.barnabas.common.message.DescribeProducersResponseData.PartitionResponse;
+import io.barnabas.common.message.DescribeProducersResponseData.ProducerState;
+import io.barnabas.common.message.DescribeProducersResponseData.TopicResponse;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchRequestData.FetchPartition;
 import io.barnabas.common.message.FetchResponseData;
@@ -11,10 +18,14 @@ import io.barnabas.common.message.ListOffsetsRequestData;
 import io.barnabas.common.message.ListOffsetsResponseData;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import io.barnabas.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.record.EndTransactionMarker;
+import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.server.link.PartitionOffsets;
 import java.nio.ByteBuffer;
@@ -35,12 +46,37 @@ public final class FakeLogs {
     public FakeLogs(FakeCluster cluster) {
         cluster.sendResponse(FetchRequestData.class, this::fetch);
         cluster.sendResponse(ListOffsetsRequestData.class, this::offsets);
+        cluster.sendResponse(DescribeProducersRequestData.class, this::producers);
     }
 
     /** Adds a batch to the end of a partition. It has its offsets already. */
     public void append(String topic, int partition, MemoryRecords batch) {
         logs.computeIfAbsent(new TopicPartition(topic, partition), tp -> new ArrayList<>())
                 .add(batch);
+    }
+
+    /** Appends one message without a key, whose timestamp is its offset. A producer of -1 uses no transaction. */
+    public void append(String topic, int partition, long producer, String value) {
+        long offset = offset(log(topic, partition), PartitionOffsets.LATEST);
+        RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE).baseOffset(offset);
+        if (producer >= 0) {
+            batch.producerState(producer, (short) 0, 0).transactional(true);
+        }
+        append(
+                topic,
+                partition,
+                batch.append(offset, null, value.getBytes(UTF_8), new Header[0]).build());
+    }
+
+    public void endTransaction(String topic, int partition, long producer, ControlRecordType type) {
+        long offset = offset(log(topic, partition), PartitionOffsets.LATEST);
+        EndTransactionMarker marker = new EndTransactionMarker(type, 0);
+        append(topic, partition, MemoryRecords.withEndTransactionMarker(offset, offset, producer, (short) 0, marker));
+    }
+
+    /** Deletes the batches that end below an offset. */
+    void deleteBefore(String topic, int partition, long offset) {
+        log(topic, partition).removeIf(batch -> batch.firstBatch().lastOffset() < offset);
     }
 
     /** The next fetch of this partition gets no records for it, as if they were being read from the disk. */
@@ -72,7 +108,9 @@ public final class FakeLogs {
             List<PartitionData> parts = new ArrayList<>();
             for (FetchPartition asked : topic.partitions()) {
                 int max = Math.min(left, asked.partitionMaxBytes());
-                MemoryRecords part = read(log(topic.topic(), asked.partition()), asked.fetchOffset(), max, isEmpty);
+                List<MemoryRecords> log = log(topic.topic(), asked.partition());
+                MemoryRecords part =
+                        read(request.isolationLevel() == 0 ? log : stable(log), asked.fetchOffset(), max, isEmpty);
                 if (asked.partition() == coldPartition) {
                     coldPartition = -1;
                     part = MemoryRecords.EMPTY;
@@ -90,6 +128,42 @@ public final class FakeLogs {
             responses.add(new FetchableTopicResponse().setTopic(topic.topic()).setPartitions(parts));
         }
         return new FetchResponseData().setResponses(responses);
+    }
+
+    /** The first offset of each open transaction, by producer. */
+    private static Map<Long, Long> open(List<MemoryRecords> log) {
+        Map<Long, Long> open = new HashMap<>();
+        for (MemoryRecords records : log) {
+            RecordBatch batch = records.firstBatch();
+            if (batch.isControlBatch()) {
+                open.remove(batch.producerId());
+            } else if (batch.isTransactional()) {
+                open.putIfAbsent(batch.producerId(), batch.baseOffset());
+            }
+        }
+        return open;
+    }
+
+    private long lastStableOffset(List<MemoryRecords> log) {
+        return open(log).values().stream().reduce(offset(log, PartitionOffsets.LATEST), Math::min);
+    }
+
+    private List<MemoryRecords> stable(List<MemoryRecords> log) {
+        long end = lastStableOffset(log);
+        return log.stream()
+                .filter(batch -> batch.firstBatch().lastOffset() < end)
+                .toList();
+    }
+
+    private DescribeProducersResponseData producers(DescribeProducersRequestData request) {
+        var topic = request.topics().get(0);
+        List<ProducerState> producers = new ArrayList<>();
+        open(log(topic.name(), topic.partitionIndexes().get(0)))
+                .forEach((id, first) ->
+                        producers.add(new ProducerState().setProducerId(id).setCurrentTxnStartOffset(first)));
+        return new DescribeProducersResponseData()
+                .setTopics(List.of(new TopicResponse()
+                        .setPartitions(List.of(new PartitionResponse().setActiveProducers(producers)))));
     }
 
     private PartitionData withTransactions(FetchRequestData request, List<MemoryRecords> log, long from) {
@@ -115,9 +189,7 @@ public final class FakeLogs {
                         }
                     }
                 });
-        return new PartitionData()
-                .setAbortedTransactions(aborted)
-                .setLastStableOffset(open.values().stream().reduce(offset(log, PartitionOffsets.LATEST), Math::min));
+        return new PartitionData().setAbortedTransactions(aborted).setLastStableOffset(lastStableOffset(log));
     }
 
     private static MemoryRecords read(List<MemoryRecords> log, long offset, int maxBytes, boolean atLeastOne) {
@@ -148,9 +220,17 @@ public final class FakeLogs {
                                         .map(asked -> new ListOffsetsPartitionResponse()
                                                 .setPartitionIndex(asked.partitionIndex())
                                                 .setOffset(offset(
-                                                        log(topic.name(), asked.partitionIndex()), asked.timestamp())))
+                                                        log(topic.name(), asked.partitionIndex()),
+                                                        asked.timestamp(),
+                                                        request)))
                                         .toList()))
                         .toList());
+    }
+
+    private long offset(List<MemoryRecords> log, long time, ListOffsetsRequestData request) {
+        return time == PartitionOffsets.LATEST && request.isolationLevel() == 1
+                ? lastStableOffset(log)
+                : offset(log, time);
     }
 
     private long offset(List<MemoryRecords> log, long time) {

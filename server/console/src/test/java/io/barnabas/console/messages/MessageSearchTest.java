@@ -215,13 +215,14 @@ class MessageSearchTest {
     }
 
     @Test
-    void shouldShowTransactionMarkersUnlessThereIsAFilter() {
+    void shouldShowTransactionMarkersOnlyAmongAllRecords() {
         logs.append(
                 TOPIC,
                 0,
                 MemoryRecords.withEndTransactionMarker(
                         0, 5, 77, (short) 0, new EndTransactionMarker(ControlRecordType.ABORT, 1)));
-        Message marker = search(true, ALL, 5).messages().get(0);
+        assertEquals(List.of(), search(true, ALL, 5).messages());
+        Message marker = search(true, Filter.everything(), 5).messages().get(0);
         assertTrue(marker.note().contains("77 aborted"), marker.note());
         assertEquals(List.of(), search(true, new Filter("", "77"), 5).messages());
     }

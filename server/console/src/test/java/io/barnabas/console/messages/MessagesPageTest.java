@@ -100,6 +100,36 @@ class MessagesPageTest {
         assertFalse(html.contains("value-" + hidden), html);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 02, b c", "2, 02, c", "1, 03, c"})
+    void shouldApplyBothAnOffsetAndATime(String offset, String second, String shown) {
+        append(0, 1_000, "k", "value-a");
+        append(1, 2_000, "k", "value-b");
+        append(2, 3_000, "k", "value-c");
+
+        String html = html("topic", "orders", "offset", offset, "time", "1970-01-01T00:00:" + second);
+
+        for (String letter : List.of("a", "b", "c")) {
+            assertEquals(shown.contains(letter), html.contains("value-" + letter), letter);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4, '', was deleted. The partition now begins at offset 5",
+        "6, '', was deleted by compaction",
+        "8, '', does not exist",
+        "7, 99, another one has its offset now",
+    })
+    void shouldShowNoOtherMessageForALinkToADeletedOne(String offset, String written, String reason) {
+        append(5, 1, "k", "value-a");
+        append(7, 2, "k", "value-b");
+
+        String html = html("topic", "orders", "partition", "0", "offset", offset, "written", written, "single", "true");
+
+        assertTrue(html.contains(reason) && !html.contains("value-"), html);
+    }
+
     @Test
     void shouldMarkTombstones() {
         append(0, 1, "k", null);

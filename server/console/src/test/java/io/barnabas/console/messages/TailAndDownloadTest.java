@@ -34,7 +34,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -42,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class TailAndDownloadTest {
-    private static final Pattern NEXT_STEP = Pattern.compile("hx-get=\"[^\"]*after=([^&]+)&amp;tail=(\\d+)\"");
+    private static final Pattern ROW = Pattern.compile("(?s)<summary>\\s*<code>([a-z]+-\\d+)</code>");
 
     private final Set<String> denied = new HashSet<>();
     private final FakeCluster cluster = new FakeCluster(1, 2).topic("orders", List.of(1), List.of(2));
@@ -99,9 +98,15 @@ class TailAndDownloadTest {
     }
 
     private String nextStep(String html) {
-        Matcher next = NEXT_STEP.matcher(html);
-        assertTrue(next.find(), html);
-        return Html.of(show("after", next.group(1), "tail", next.group(2)));
+        return follow("id=\"step\" hx-get=\"([^\"]+)\"", html);
+    }
+
+    private String follow(String link, String html) {
+        return Html.of(page.show(Html.link(link, html), FakeUser.without("alice", denied)));
+    }
+
+    private static List<String> values(String html) {
+        return ROW.matcher(html).results().map(row -> row.group(1)).toList();
     }
 
     @Test
@@ -199,27 +204,76 @@ class TailAndDownloadTest {
     }
 
     @Test
-    void shouldShowEachNewMessageOnceAndMarkGaps() {
+    void shouldCatchUpAndShowEachNewMessageOnce() {
+        // Given
         append(0, 0, 1, "old-");
-        String first = Html.of(show("tail", "0"));
-        append(1, 0, 2, "new-");
-        String second = nextStep(first);
-        append(0, 1, 100, "flood-");
-        String third = nextStep(second);
-        String fourth = nextStep(third);
+        String html = Html.of(show("tail", "0"));
+        assertEquals(List.of("old-0"), values(html));
+        append(0, 1, 1_001, "a-");
+        append(1, 0, 400, "b-");
 
-        assertTrue(first.contains("old-0"), first);
+        // When
+        List<String> shown = new ArrayList<>();
+        for (int step = 0; step < 3; step++) {
+            html = nextStep(html);
+            shown.addAll(values(html));
+            assertEquals(step < 2, html.contains("load delay"), "whether the next step follows at once");
+        }
+
+        // Then
+        assertEquals(1_400, shown.size());
+        assertEquals(1_400, new HashSet<>(shown).size());
+        assertEquals(List.of(), values(nextStep(html)));
+    }
+
+    @Test
+    void shouldCountAndLinkTheMessagesThatATailSkips() {
+        // Given
+        String first = Html.of(show("tail", "0"));
+        append(0, 0, 40_000, "flood-");
+
+        // When
+        String skipping = nextStep(first);
+        append(0, 40_000, 40_001, "later-");
+
+        // Then
+        assertTrue(skipping.contains("Skipped 39,500 messages"), skipping);
+        assertEquals(List.of("later-40000"), values(nextStep(skipping)));
+        assertTrue(nextStep(skipping).contains("39,500 skipped in all"));
         assertEquals(
-                List.of("new-1", "new-0"),
-                Pattern.compile("(?<=<pre><code tabindex=\"0\">)(old|new)-\\d")
-                        .matcher(second)
-                        .results()
-                        .map(each -> each.group())
-                        .toList());
-        assertFalse(second.contains("left out"), second);
-        assertTrue(third.contains("flood-50") && third.contains("left out") && !third.contains("new-"), third);
-        assertFalse(fourth.contains("flood-"), fourth);
-        assertFalse(Html.of(show("after", "0-100", "tail", "" + Tail.MAX_STEPS)).contains("hx-get=\"/messages"));
+                "flood-500",
+                values(follow("href=\"([^\"]+)\" target", skipping)).get(0));
+        String end = Html.of(show("range", "0-500-39500", "offset", "39999"));
+        assertEquals(List.of("flood-39999"), values(end));
+        assertEquals(2, lines(show("range", "0-39998-2", "download", "true")).size());
+    }
+
+    @Test
+    void shouldFollowANewPartitionFromItsFirstMessage() {
+        String first = Html.of(show("tail", "0"));
+
+        cluster.topic("orders", List.of(1), List.of(2), List.of(1));
+        append(2, 0, 2, "new-");
+
+        assertEquals(List.of("new-1", "new-0"), values(nextStep(first)));
+    }
+
+    @Test
+    void shouldSayWhatWasDeletedDuringAPause() {
+        String first = Html.of(show("tail", "0"));
+        append(0, 7, 8, "kept-");
+
+        assertTrue(nextStep(first).contains("Deleted before the tail could show them: up to 7 messages"));
+        assertEquals(List.of("kept-7"), values(Html.of(show("tail", "1", "after", "0-100", "id", "another"))));
+    }
+
+    @Test
+    void shouldOfferToContinueATailThatHasEnded() {
+        String last = Html.of(show("after", "0-0", "tail", "" + MessagesPage.MAX_TICKS));
+        append(0, 0, 1, "new-");
+
+        assertFalse(last.contains("hx-get=\"/messages"));
+        assertEquals(List.of("new-0"), values(follow("href=\"([^\"]+)\">Continue", last)));
     }
 
     @Test
@@ -242,7 +296,7 @@ class TailAndDownloadTest {
             String html = Html.of(show("after", "1-0", "tail", "1"));
 
             // Then
-            assertTrue(html.contains("New messages appear later") && html.contains("after=1-0&amp;tail=2"), html);
+            assertTrue(html.contains("New messages appear later") && html.contains("after=0-0.1-0&amp;tail=5"), html);
         } finally {
             response.complete(new FetchResponseData());
         }

@@ -6,10 +6,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Requests pages and reads them. */
 public final class Html {
@@ -44,5 +48,16 @@ public final class Html {
                 .replaceAll("<[^>]*>", " ")
                 .replaceAll("\\s+", " ")
                 .strip();
+    }
+
+    /** The request for an address in a page. The first group of the pattern matches the address. */
+    public static Request link(String pattern, String html) {
+        Matcher link = Pattern.compile(pattern).matcher(html);
+        if (!link.find()) {
+            throw new AssertionError("No " + pattern + " in " + html);
+        }
+        return request(Stream.of(link.group(1).replaceFirst(".*?[?]", "").split("&amp;|="))
+                .map(part -> URLDecoder.decode(part, StandardCharsets.UTF_8))
+                .toArray(String[]::new));
     }
 }

@@ -115,8 +115,8 @@ class DecodersFuzzTest {
             return;
         }
         if (batch != null) {
-            new BatchSearch(new Filter("", ""), 100, new Budget(Time.SYSTEM))
-                    .search(0, batch, 0, Long.MAX_VALUE, new Tally(), message -> true);
+            new BatchSearch(Filter.everything(), 100, new Budget(Time.SYSTEM))
+                    .search(0, batch, CommitState.COMMITTED, 0, Long.MAX_VALUE, new Tally(), message -> true);
         }
     }
 

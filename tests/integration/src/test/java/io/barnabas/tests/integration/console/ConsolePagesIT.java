@@ -198,7 +198,7 @@ class ConsolePagesIT {
         await("the colours", "document.querySelector('#rows .json-number')?.textContent === '101'");
 
         browser.click("Live tail");
-        browser.awaitText("New messages appear at the top");
+        browser.awaitText("The newest 1,000 rows stay");
         produce(bootstrap, 1, "Lisbon");
         produce(bootstrap, 103, "Lisbon");
         assertFalse(browser.awaitText("Lisbon 103").contains("Lisbon 1 "));

@@ -1,0 +1,5 @@
+@import io.barnabas.console.messages.CommitState
+@param CommitState state
+@if(state != CommitState.COMMITTED)
+  <mark class="${state == CommitState.ABORTED ? "state bad" : "state"}">${state.label()}</mark>
+@endif
