@@ -61,7 +61,9 @@
       @if(!page.withoutCommit().isEmpty())
         <p><mark>Incomplete</mark> ${page.withoutCommit()}</p>
       @endif
-      @if(page.lags().names().isEmpty())
+      @if(page.lags() == null)
+        <p class="empty">The group also reads topics that you may not describe. The lag leaves them out, and there is no graph.</p>
+      @elseif(page.lags().names().isEmpty())
         <p class="empty">There is no graph of this group yet. The ${History.GROUPS} groups that lag most get a value once a minute.</p>
       @else
         <%-- The id changes with each sample. Until then a refresh keeps the graph, and the values under the mouse. --%>

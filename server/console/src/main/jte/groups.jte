@@ -22,7 +22,7 @@
       @template.grouptable(rows = page.rows().rows(), by = page.by())
       @template.paging(slice = page.rows())
     @elseif(page.search().isEmpty() && page.state().isEmpty())
-      <p class="empty">There are no consumer groups. A group appears when a consumer with a <code>group.id</code> subscribes to a topic.</p>
+      <p class="empty">There are no consumer groups that you may see. A group appears when a consumer with a <code>group.id</code> subscribes to a topic.</p>
     @else
       <p class="empty">No group was found.</p>
     @endif

@@ -23,6 +23,7 @@
   <script src="/assets/uPlot.iife.min.js?v=${Assets.VERSION}" defer></script>
   <script src="/assets/console.js?v=${Assets.VERSION}" defer></script>
 </head>
+!{boolean seesCluster = frame.user().mayDescribeCluster();}
 <body>
 <nav id="sidebar" aria-label="Pages" popover>
   <a class="skip" href="#top">Skip to the content</a>
@@ -37,7 +38,7 @@
       @endfor
     </ul>
   @endfor
-  @if(!frame.off().isEmpty())
+  @if(seesCluster && !frame.off().isEmpty())
     <details open="${frame.off().contains(frame.section())}">
       <summary>Turned off</summary>
       <ul>
@@ -49,7 +50,7 @@
   @endif
   <small>Barnabas ${AppInfo.barnabasVersion()}, <span>broker ${frame.brokerId()}@if(!frame.user().principal().equals(KafkaPrincipal.ANONYMOUS)), user ${frame.user().principal().name()}@endif</span></small>
   @if(!frame.signOutPath().isEmpty())
-    <ul><li><a href="${frame.signOutPath()}">@template.icon(name = "sign-out")Sign out</a></li></ul>
+    <ul><li>@template.signout(path = frame.signOutPath())</li></ul>
   @endif
 </nav>
 <header>
@@ -68,7 +69,7 @@
   </nav>
   <form id="jump" role="search" aria-label="Cluster" action="${Section.SEARCH.path()}">
     @template.icon(name = "search")
-    <input type="search" name="q" autocomplete="off" placeholder="Topic, group or broker" aria-label="Go to a topic, group or broker" aria-keyshortcuts="/"
+    <input type="search" name="q" autocomplete="off" placeholder="${seesCluster ? "Topic, group or broker" : "Topic or group"}" aria-label="Go to a topic, group or broker" aria-keyshortcuts="/"
            hx-get="${Section.SEARCH.path()}?suggest=true" hx-trigger="input changed delay:150ms" hx-select="#results > *" hx-target="#suggestions">
     <kbd aria-hidden="true">/</kbd>
     <div id="suggestions"></div>

@@ -1,8 +1,10 @@
+@import io.barnabas.common.acl.AclOperation
+@import io.barnabas.console.messages.MessagesPage.Messages
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.page.TopicTab
-@import io.barnabas.console.messages.MessagesPage.Messages
 @param Frame frame
 @param Messages page
+!{boolean maySend = frame.offersForSomeTopic(AclOperation.WRITE);}
 @template.layout(frame = frame, content = @`
   @template.topictabs(frame = frame, topic = page.form().topic(), current = TopicTab.MESSAGES, form = page.form())
   @if(!page.isSingle())
@@ -44,7 +46,7 @@
         <tr><td colspan="${5 + page.form().columns().size()}" class="note">@template.gap(gap = page.live().gap())</td></tr>
       @endif
       @for(var row : page.rows())
-        @template.message(row = row, form = page.form(), isSingle = page.isSingle(), hasActions = frame.hasActions(), isLive = page.live() != null)
+        @template.message(row = row, form = page.form(), isSingle = page.isSingle(), hasActions = maySend, isLive = page.live() != null)
       @endfor
       </tbody>
     </table>
@@ -58,7 +60,7 @@
       <p class="empty">No ${page.leftOut() == null ? "" : "committed "}messages found.</p>
     @endif
   </div>
-  @if(frame.hasActions() && !page.isSingle() && page.live() == null && (!page.rows().isEmpty() || page.next() != null))
+  @if(maySend && !page.isSingle() && page.live() == null && (!page.rows().isEmpty() || page.next() != null))
     @template.replay(form = page.form())
   @endif
 `)

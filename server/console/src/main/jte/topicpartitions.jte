@@ -1,3 +1,4 @@
+@import io.barnabas.common.acl.AclOperation
 @import io.barnabas.console.action.Checks
 @import io.barnabas.console.cluster.TopicEncryption.State
 @import io.barnabas.console.page.Format
@@ -8,18 +9,25 @@
 @param Partitions page
 !{String name = page.topic().name();}
 !{int count = page.topic().partitionCount();}
+!{boolean seesDisks = page.encryption() != null;}
 @template.layout(frame = frame, content = @`
   @template.topictabs(frame = frame, topic = name, current = TopicTab.PARTITIONS)
   <section id="live" hx-get="${page.address()}" hx-trigger="every 10s" hx-select="#live" hx-swap="outerHTML">
     <dl class="facts">
       @if(page.total() != null)
-        <div><dt>Size</dt><dd>${Format.bytes(page.total().bytesOfReplicas())}<small>${Format.bytes(page.total().bytes())} without replication</small></dd></div>
+        @if(seesDisks)
+          <div><dt>Size</dt><dd>${Format.bytes(page.total().bytesOfReplicas())}<small>${Format.bytes(page.total().bytes())} without replication</small></dd></div>
+        @endif
         <div><dt>Messages</dt><dd>${Format.count(page.total().records())}<small>in @if(page.counted() < count)${Format.count(page.counted())} of @endif${Format.count(count, "partition")}</small></dd></div>
         <div><dt>Rate</dt><dd>${Format.rate(page.total().recordsPerSecond())}<small>in the last minute</small></dd></div>
       @endif
       <div><dt>Tolerates</dt><dd>
-        ${Format.count(page.tolerance().forWriting(), "failure")}
-        <small>of brokers@if(page.tolerance().forReading() > page.tolerance().forWriting()), ${page.tolerance().forReading()} for consumers@endif</small>
+        @if(page.tolerance().knowsWriting())
+          ${Format.count(page.tolerance().forWriting(), "failure")}
+          <small>of brokers@if(page.tolerance().forReading() > page.tolerance().forWriting()), ${page.tolerance().forReading()} for consumers@endif</small>
+        @else
+          ${Format.count(page.tolerance().forReading(), "failure")} <small>of brokers, for consumers</small>
+        @endif
       </dd></div>
       @if(page.tier() != null)
         <div><dt>Remote size</dt><dd>${Format.bytes(page.tier().remoteBytes())}<small>
@@ -33,7 +41,7 @@
       @if(page.retention() != null)
         <div><dt>Retention</dt><dd>${page.retention().words()}<small>${page.retention().isDefault() ? "default of the brokers" : "set for this topic"}</small></dd></div>
       @endif
-      @if(page.tier() == null || page.encryption().state() != State.NO)
+      @if(seesDisks && (page.tier() == null || page.encryption().state() != State.NO))
         <div><dt>Encrypted</dt><dd>${page.encryption().state().name().toLowerCase(java.util.Locale.ROOT)}<small>on the brokers' disks</small></dd></div>
       @endif
     </dl>
@@ -46,7 +54,7 @@
         @endif
       </article>
     @endfor
-    @if(!page.encryption().unsettled().isEmpty())
+    @if(seesDisks && !page.encryption().unsettled().isEmpty())
       <article class="problem">
         <h2>Encryption is not settled on ${Format.count(page.encryption().unsettled().size(), "replica")}</h2>
         @template.replicanotes(notes = page.encryption().unsettled())
@@ -61,7 +69,7 @@
     </div>
     <div class="title">
       <h2>${Format.count(count, "partition")}, replication factor ${page.replicationFactor()}</h2>
-      @if(frame.hasActions() && !Checks.isInternal(name))
+      @if(frame.offers(AclOperation.ALTER, name) && !Checks.isInternal(name))
         <details class="form">
           <summary>@template.icon(name = "add")Add partitions</summary>
           <form action="/actions/partitions" class="short">
@@ -77,7 +85,7 @@
         @template.th(by = page.by(), column = "partition", title = "Partition")
         @template.th(by = page.by(), column = "leader", title = "Leader")
         @template.th(by = page.by(), column = "sync", title = "In sync")
-        @template.th(by = page.by(), column = "size", title = "Size")
+        @if(seesDisks)@template.th(by = page.by(), column = "size", title = "Size")@endif
         @template.th(by = page.by(), column = "messages", title = "Messages")
         @template.th(by = page.by(), column = "rate", title = "Rate")
         @template.th(by = page.by(), column = "first", title = "First offset")
@@ -101,9 +109,9 @@
             @endif
           </td>
           @if(row.content() == null)
-            <td colspan="5"></td>
+            <td colspan="${seesDisks ? 5 : 4}"></td>
           @else
-            <td class="number">${Format.bytes(row.content().bytesOfReplicas())}</td>
+            @if(seesDisks)<td class="number">${Format.bytes(row.content().bytesOfReplicas())}</td>@endif
             <td class="number">${Format.count(row.content().records())}</td>
             <td class="number">${Format.rate(row.content().recordsPerSecond())}</td>
             <td class="number">${Format.count(row.content().start())}</td>

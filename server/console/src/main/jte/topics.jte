@@ -1,3 +1,5 @@
+@import io.barnabas.common.acl.AclOperation
+@import io.barnabas.common.acl.ResourceType
 @import io.barnabas.console.cluster.TopicEncryption.State
 @import io.barnabas.console.page.Format
 @import io.barnabas.console.page.Frame
@@ -7,10 +9,12 @@
 @param Frame frame
 @param Topics page
 !{Query query = page.query();}
+<%-- Kafka tells sizes, encryption and tiered storage only with Describe on the cluster. --%>
+!{boolean seesDisks = frame.user().mayDescribeCluster();}
 @template.layout(frame = frame, content = @`
   <div class="title">
     <h1>Topics</h1>
-    @if(frame.hasActions())
+    @if(frame.offersForSomeTopic(AclOperation.CREATE) || frame.hasActions() && frame.user().maySee(AclOperation.CREATE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME))
       <details class="form">
         <summary>@template.icon(name = "add")Create a topic</summary>
         <form action="/actions/topic">
@@ -36,14 +40,14 @@
       </nav>
     @endif
     @if(page.found() == 0 && query.search().isEmpty())
-      <p class="empty">There are no topics that you may see.@if(!frame.hasActions()) To create one here, <a href="/actions">turn actions on</a>.@endif</p>
+      <p class="empty">There are no topics that you may see.@if(seesDisks && !frame.hasActions()) To create one here, <a href="/actions">turn actions on</a>.@endif</p>
     @elseif(page.rows().rows().isEmpty())
       <p class="empty">No topic was found.</p>
     @else
       <table>
         <thead><tr>
           @template.th(by = page.by(), column = "name", title = "Topic")
-          @template.th(by = page.by(), column = "size", title = "Size")
+          @if(seesDisks)@template.th(by = page.by(), column = "size", title = "Size")@endif
           @template.th(by = page.by(), column = "messages", title = "Messages")
           @template.th(by = page.by(), column = "rate", title = "Rate")
           @template.th(by = page.by(), column = "partitions", title = "Partitions")
@@ -55,12 +59,12 @@
             <td>
               <%-- The partitions explain a problem, and the messages do not. --%>
               <a href="${topic.health().isGood() ? TopicTab.home(topic.name(), frame.user()) : TopicTab.PARTITIONS.address(topic.name())}">${topic.name()}</a>
-              @if(topic.encrypted() == State.YES)
+              @if(seesDisks && topic.encrypted() == State.YES)
                 <mark class="good">encrypted</mark>
-              @elseif(topic.encrypted() == State.PARTLY)
+              @elseif(seesDisks && topic.encrypted() == State.PARTLY)
                 <mark>partly encrypted</mark>
               @endif
-              @if(topic.tier() != null)
+              @if(seesDisks && topic.tier() != null)
                 <mark class="good">tiered: ${Format.bytes(topic.tier().remoteBytes())} remote</mark>
                 @if(topic.tier().isStalled())
                   <mark>copying is stalled</mark>
@@ -74,9 +78,9 @@
               @endif
             </td>
             @if(topic.content() == null)
-              <td colspan="3"></td>
+              <td colspan="${seesDisks ? 3 : 2}"></td>
             @else
-              <td class="number">${Format.bytes(topic.content().bytesOfReplicas())}</td>
+              @if(seesDisks)<td class="number">${Format.bytes(topic.content().bytesOfReplicas())}</td>@endif
               <td class="number">${Format.count(topic.content().records())}</td>
               <td class="number">${Format.rate(topic.content().recordsPerSecond())}</td>
             @endif
@@ -87,7 +91,7 @@
         </tbody>
       </table>
       @template.paging(slice = page.rows())
-      <p><small>Size counts all replicas on the brokers' disks. Rate is messages per second in the last minute.</small></p>
+      <p><small>${seesDisks ? "Size counts all replicas on the brokers' disks. " : ""}Rate is messages per second in the last minute.</small></p>
     @endif
   </section>
 `)

@@ -1,10 +1,11 @@
+@import io.barnabas.common.acl.AclOperation
 @import io.barnabas.console.action.Checks
 @import io.barnabas.console.page.Frame
 @import io.barnabas.console.page.TopicTab
 @import io.barnabas.console.topics.SettingsTab.Settings
 @param Frame frame
 @param Settings page
-!{boolean mayChange = frame.hasActions() && !Checks.isInternal(frame.title());}
+!{boolean mayChange = frame.offers(AclOperation.ALTER_CONFIGS, frame.title()) && !Checks.isInternal(frame.title());}
 @template.layout(frame = frame, content = @`
   @template.topictabs(frame = frame, topic = frame.title(), current = TopicTab.SETTINGS)
   @if(page.rows().isEmpty())

@@ -8,8 +8,8 @@
 @param SearchForm form = null
 <div class="title">
   <h1>${topic}</h1>
-  @if(frame.hasActions() && !Checks.isInternal(topic))
-    @template.topicactions(topic = topic, form = form)
+  @if(!Checks.isInternal(topic))
+    @template.topicactions(frame = frame, topic = topic, form = form)
   @endif
 </div>
 <nav class="tabs" aria-label="Topic">

@@ -1,6 +1,7 @@
 package io.barnabas.console;
 
 import io.barnabas.console.page.PathPrefix;
+import io.barnabas.console.page.Templates;
 import io.barnabas.http.HostNames;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
@@ -68,7 +69,8 @@ final class BrokerSite implements Site {
     private static boolean startsWork(Request request) {
         return request.path().startsWith("/actions/")
                 || !request.parameter("download").isEmpty()
-                || request.isTrue("plan");
+                || request.isTrue("plan")
+                || request.path().equals(Templates.SIGN_OUT);
     }
 
     /**

@@ -91,11 +91,17 @@ public final class ConsoleListener implements HttpListener {
         Access access = new Access(listener, authorizer(broker), logins, auditor);
         BrokerClient brokers = closeLater(broker.broker().newClient("console", BrokerClient.DEFAULT_TIMEOUT_MS));
         PartitionOffsets offsets = new PartitionOffsets(brokers, broker.broker().metadataCache()::image);
-        addConsole(broker, brokers, offsets, closeLater(new PageThreads(access)));
+        Templates templates = templates(broker);
+        ErrorPages errors = new ErrorPages(broker.brokerId(), templates);
+        addConsole(broker, brokers, offsets, templates, closeLater(new PageThreads(access, errors)));
+        if (logins != null) {
+            sites.put(Templates.SIGN_OUT, errors::signOut);
+        }
         sites.replaceAll((path, page) -> afterStart(broker, page));
         changes.replaceAll((path, page) -> afterStart(broker, page));
         addMonitoring(broker, offsets, access);
-        Site site = new BrokerSite(new HostNames(ownNames(broker, config)), sites, changes).under(prefix);
+        Site site =
+                errors.around(new BrokerSite(new HostNames(ownNames(broker, config)), sites, changes).under(prefix));
         HttpServer server =
                 closeLater(new HttpServer(site, protocol.usesTls() ? access::newEngine : null, HttpLimits.FEW_USERS));
         server.setHandshakeFailureListener(access::onTlsFailure);
@@ -165,14 +171,22 @@ public final class ConsoleListener implements HttpListener {
         sites.put("/metrics", isThirdParty ? afterStart(broker, scrape) : scrape);
     }
 
-    private void addConsole(BrokerView broker, BrokerClient brokers, PartitionOffsets offsets, PageThreads threads) {
-        Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
+    private Templates templates(BrokerView broker) {
         String name = broker.config().get(BarnabasConfigs.CLUSTER_NAME);
-        Templates templates = new Templates(
+        return new Templates(
                 name.isEmpty() ? broker.clusterId() : name,
                 prefix,
                 turnedOff(broker),
                 HttpListenerConfig.signOutPath(broker.config()));
+    }
+
+    private void addConsole(
+            BrokerView broker,
+            BrokerClient brokers,
+            PartitionOffsets offsets,
+            Templates templates,
+            PageThreads threads) {
+        Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
         ClusterGroups groups =
                 new ClusterGroups(brokers, metadata, broker.broker().groupCoordinator()::partitionFor, broker.time());
         boolean actions = broker.config().get(BarnabasConfigs.HTTP_ACTIONS);
@@ -180,7 +194,8 @@ public final class ConsoleListener implements HttpListener {
         History history = new History();
         ClusterPages cluster = closeLater(new ClusterPages(broker, brokers, offsets, groups, history, templates));
         pages.putAll(cluster.pages());
-        SchemaDecoder schemas = SchemaDecoder.of(broker.config(), broker.time());
+        SchemaDecoder schemas =
+                SchemaDecoder.of(broker.config(), topic -> metadata.get().topic(topic) != null, broker.time());
         pages.putAll(TopicPages.of(broker, brokers, offsets, groups, history, schemas, authorizer(broker), templates));
         pages.putAll(IntegrationPages.of(broker.config(), broker.brokerId(), templates));
         pages.putAll(new SettingsPages(
@@ -215,8 +230,7 @@ public final class ConsoleListener implements HttpListener {
             changes.put(ActionPages.EDIT, threads.site(pages.remove(ActionPages.EDIT)));
             changes.put(ActionPages.CONFIRM, threads.site(changing::confirm));
         }
-        pages.forEach(
-                (path, page) -> sites.put(path, threads.site(new ErrorPages(page, broker.brokerId(), templates))));
+        pages.forEach((path, page) -> sites.put(path, threads.site(page)));
     }
 
     private static Set<Section> turnedOff(BrokerView broker) {

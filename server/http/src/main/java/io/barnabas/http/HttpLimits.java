@@ -11,6 +11,6 @@ package io.barnabas.http;
  * @param longResponses responses of several chunks at the same time
  */
 public record HttpLimits(int connections, int contentBytes, long uploadBytes, int longResponses) {
-    /** The limits for a server of forms and pages with a few users. */
-    public static final HttpLimits FEW_USERS = new HttpLimits(100, 64 * 1024, 4 * 1024 * 1024, 4);
+    /** The limits for forms and pages with a few users. In a form, an indented schema grows about four times. */
+    public static final HttpLimits FEW_USERS = new HttpLimits(100, 512 * 1024, 4 * 1024 * 1024, 4);
 }

@@ -34,7 +34,7 @@ record AuditedAuthorizer(Authorizer decider, AuditLog log) implements Authorizer
     }
 
     private void addDenial(AuthorizableRequest request, AclOperation operation, ResourceType type, String name) {
-        Subject subject = Subject.of(request.apiKey(), type, name);
+        Subject subject = new Subject(request.operationName(), type.title(), name);
         log.add(new Entry(Entry.DENIAL, Actor.of(request), subject, "DENIED", Map.of("permission", operation.title())));
     }
 

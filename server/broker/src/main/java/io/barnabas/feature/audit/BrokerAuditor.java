@@ -145,13 +145,8 @@ public final class BrokerAuditor implements Auditor {
     }
 
     @Override
-    public void onConsoleAction(AuthorizableRequest user, Subject subject, String action, boolean isComplete) {
-        log.add(new Entry(
-                Entry.CHANGE,
-                Actor.of(user),
-                subject,
-                isComplete ? Entry.OK : Entry.UNKNOWN,
-                Map.of("console", action)));
+    public void onConsoleAction(AuthorizableRequest user, Subject subject, String action, Outcome outcome) {
+        log.add(new Entry(Entry.CHANGE, Actor.of(user), subject, outcome.name(), Map.of("console", action)));
     }
 
     @Override

@@ -57,9 +57,8 @@ public interface Auditor {
      * Called when an action of the console has ended. The console sends its requests as the broker, so they do not name its user.
      *
      * @param action the title that the user has confirmed
-     * @param isComplete false if the action may have failed, fully or in part
      */
-    default void onConsoleAction(AuthorizableRequest user, Subject subject, String action, boolean isComplete) {}
+    default void onConsoleAction(AuthorizableRequest user, Subject subject, String action, Outcome outcome) {}
 
     /** The state of the audit log, for DescribeAuditLog. */
     default DescribeAuditLogResponseData describe(boolean includeLines) {
@@ -68,6 +67,15 @@ public interface Auditor {
 
     /** Writes the remaining entries. Unlike the other methods, it may wait for some seconds. */
     default void close() {}
+
+    /** The result of an action of the console, with its name in the audit log. */
+    enum Outcome {
+        OK,
+        /** Nothing has changed. */
+        REFUSED,
+        /** The action may have failed, fully or in part. */
+        UNKNOWN
+    }
 
     /** An operation and the resource that it concerns. */
     record Subject(String operation, String resourceType, String resource) {

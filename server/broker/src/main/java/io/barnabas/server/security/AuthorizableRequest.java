@@ -9,6 +9,11 @@ public interface AuthorizableRequest {
     /** The API of the request. */
     ApiKeys apiKey();
 
+    /** The request's name in the audit log. */
+    default String operationName() {
+        return apiKey().name;
+    }
+
     /** The authenticated principal; {@link KafkaPrincipal#ANONYMOUS} without authentication. */
     KafkaPrincipal principal();
 

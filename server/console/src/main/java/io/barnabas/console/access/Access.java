@@ -9,6 +9,7 @@ import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import io.barnabas.server.handler.Auditor;
 import io.barnabas.server.plugin.PluginException;
+import io.barnabas.server.security.Authorizer;
 import io.barnabas.server.security.Authorizer.Audit;
 import io.barnabas.server.security.KafkaPrincipal;
 import io.barnabas.server.security.listener.ListenerSecurity;
@@ -69,6 +70,18 @@ public final class Access {
      * @param refused takes the response for any other client
      */
     public void checkDescribe(Request request, Consumer<User> allowed, Consumer<Response> refused) {
+        identify(request, login -> authorize(login, request, false, allowed, refused), refused);
+    }
+
+    /**
+     * Like {@link #checkDescribe}, but it also admits a user whom an ALLOW ACL names. Permissions that everybody has do
+     * not count, because with single sign-on every employee can log in.
+     */
+    public void admit(Request request, Consumer<User> allowed, Consumer<Response> refused) {
+        identify(request, login -> authorize(login, request, true, allowed, refused), refused);
+    }
+
+    private void identify(Request request, Consumer<Login> known, Consumer<Response> refused) {
         String problem = listener.problem();
         if (problem != null) {
             refused.accept(Response.text(403, problem + "."));
@@ -78,11 +91,11 @@ public final class Access {
             onTlsFailure(request.clientAddress());
             refused.accept(Response.text(403, "A client certificate is required."));
         } else if (logins != null) {
-            logins.check(request, login -> authorize(login, request, allowed, refused), refused);
+            logins.check(request, known, refused);
         } else if (security.plugins().hasBuilder()) {
             security.plugins()
                     .identify(new Peer(request.clientAddress(), request.tls()))
-                    .thenAccept(identity -> authorize(new Login(identity.principal()), request, allowed, refused))
+                    .thenAccept(identity -> known.accept(new Login(identity.principal())))
                     .exceptionally(failure -> {
                         if (!(failure.getCause() instanceof PluginException)) {
                             LOG.error("The HTTP request of {} failed", request.clientAddress(), failure);
@@ -94,7 +107,7 @@ public final class Access {
             try {
                 KafkaPrincipal principal =
                         request.tls() == null ? KafkaPrincipal.ANONYMOUS : security.principalOf(request.tls());
-                authorize(new Login(principal), request, allowed, refused);
+                known.accept(new Login(principal));
             } catch (IllegalArgumentException e) {
                 onTlsFailure(request.clientAddress());
                 refused.accept(Response.text(403, "The name in the client certificate has no principal."));
@@ -110,26 +123,34 @@ public final class Access {
         }
     }
 
-    private void authorize(Login login, Request request, Consumer<User> allowed, Consumer<Response> refused) {
+    private void authorize(
+            Login login, Request request, boolean admitsNamed, Consumer<User> allowed, Consumer<Response> refused) {
         User user = new User(
                 login, request.clientAddress(), new User.Origin(listener.name(), security.protocol(), authorizer));
         authorizer
-                .submit(asked -> asked.authorize(
-                        user, AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, Audit.ONCE))
+                // Only the last check logs a denial, so that the pages of a team do not fill the logs.
+                .submit(asked -> (admitsNamed && (mayDescribe(asked, user, Audit.HIDDEN) || user.isNamedByAcl(asked)))
+                        || mayDescribe(asked, user, Audit.ONCE))
                 .whenComplete((isAllowed, failure) -> Failures.guarded(() -> {
                             if (failure != null) {
                                 refused.accept(UNDECIDED);
                             } else if (isAllowed) {
                                 allowed.accept(user);
                             } else {
-                                refused.accept(Response.text(
-                                        403,
-                                        user.refusal(
-                                                AclOperation.DESCRIBE,
-                                                ResourceType.CLUSTER,
-                                                ResourceType.CLUSTER_NAME)));
+                                refused.accept(Response.text(403, refusal(user, admitsNamed)));
                             }
                         })
                         .run());
+    }
+
+    private static boolean mayDescribe(Authorizer asked, User user, Audit audit) {
+        return asked.authorize(user, AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, audit);
+    }
+
+    private static String refusal(User user, boolean admitsNamed) {
+        return admitsNamed && !user.principal().equals(KafkaPrincipal.ANONYMOUS)
+                ? user.principal() + " may not open the console. Ask an administrator for an ACL that names this user,"
+                        + " such as Read on a topic, or for Describe on the cluster."
+                : user.refusal(AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 }

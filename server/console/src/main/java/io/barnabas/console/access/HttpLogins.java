@@ -75,10 +75,10 @@ public final class HttpLogins implements AutoCloseable {
     private final Checker tokens = new Checker("http-tokens", MAX_WAITING_TOKENS, this::checkToken);
 
     /** A client that has logged in, with the test whether its token has expired since then. */
-    record Login(KafkaPrincipal principal, BooleanSupplier expired) {
+    record Login(KafkaPrincipal principal, BooleanSupplier expired, boolean hasPassword) {
         /** Creates a login that does not expire. */
         Login(KafkaPrincipal principal) {
-            this(principal, () -> false);
+            this(principal, () -> false, false);
         }
     }
 
@@ -116,7 +116,7 @@ public final class HttpLogins implements AutoCloseable {
             // that has logged in before does not wait behind wrong ones from its address.
             Client client = new Client(request.clientAddress(), request.clientPort(), "" + token.hashCode());
             tokens.add(new Attempt(client, peer, token, accepted, refused));
-        } else if (basic != null && !passwordMechanisms.isEmpty()) {
+        } else if (hasPassword(request) && !passwordMechanisms.isEmpty()) {
             String text = decode(basic);
             int colon = text.indexOf(':');
             Client client =
@@ -135,6 +135,17 @@ public final class HttpLogins implements AutoCloseable {
                     "The console and /metrics do not accept Kerberos. To add a login for them, see"
                             + " docs/security/single-sign-on.md."));
         }
+    }
+
+    /** Whether the request has a password, right or wrong. */
+    public static boolean hasPassword(Request request) {
+        return credentials(request, BASIC) != null && !isSignedOut(request);
+    }
+
+    /** Whether the browser has replaced its password, as {@code sign-out.js} makes it do. That is no failed login. */
+    public static boolean isSignedOut(Request request) {
+        String basic = credentials(request, BASIC);
+        return basic != null && decode(basic).equals("signed-out:signed-out");
     }
 
     /** The text after the scheme in the header {@code Authorization}; null if the request has no credentials of this scheme. */
@@ -205,7 +216,7 @@ public final class HttpLogins implements AutoCloseable {
         Set<String> claimed = new HashSet<>();
         KafkaPrincipal principal = principalOf(attempt.peer(), attempt.client().user(), attempt.secret(), claimed);
         if (principal != null) {
-            passwords.accept(attempt, new Login(principal));
+            passwords.accept(attempt, new Login(principal, () -> false, true));
             return;
         }
         onFailure(
@@ -230,7 +241,7 @@ public final class HttpLogins implements AutoCloseable {
         // A validator tolerates some clock skew, and so accepts a token that has just expired. A Kafka connection
         // with that token is closed at its first request, so an HTTP request is refused too.
         long expiresMs = sasl.credentialExpiresMs();
-        Login login = new Login(sasl.principal(), () -> time.milliseconds() >= expiresMs);
+        Login login = new Login(sasl.principal(), () -> time.milliseconds() >= expiresMs, false);
         if (login.expired().getAsBoolean()) {
             refuseToken(attempt, "Expired token");
         } else {
@@ -253,7 +264,8 @@ public final class HttpLogins implements AutoCloseable {
         auditor.onFailedLogin(attempt.client().address(), LISTENER_NAME, scheme, user);
     }
 
-    private static Response passwordRequired(String text) {
+    /** A response that makes a browser forget the password that it has sent, and ask for another. */
+    public static Response passwordRequired(String text) {
         return Response.text(401, text, Map.of("WWW-Authenticate", "Basic realm=\"Kafka\", charset=\"UTF-8\""));
     }
 

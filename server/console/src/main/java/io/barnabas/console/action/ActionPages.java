@@ -20,12 +20,12 @@ import io.barnabas.http.Response;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.handler.Auditor;
+import io.barnabas.server.handler.Auditor.Outcome;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -77,12 +77,14 @@ public final class ActionPages {
             JsonSource connect) {
         TopicSettings settings = new TopicSettings(brokers, brokerId);
         ReplicaSizes sizes = new ReplicaSizes(brokers, metadata);
-        Function<TopicImage, StoredMessages> stored = topic -> new StoredMessages(topic, offsets, sizes);
+        BiFunction<TopicImage, User, StoredMessages> stored =
+                (topic, user) -> new StoredMessages(topic, offsets, sizes, user);
         TopicAlteration alteration = new TopicAlteration(metadata, brokers, stored, topicDefaults, brokerId, time);
         TopicDeletion deletion = new TopicDeletion(metadata, brokers, settings, stored);
         MessageSearch search = new MessageSearch(brokers, metadata, offsets, time);
-        MessageSending sending = new MessageSending(metadata, brokers, search, settings, encoders, time);
-        MessageEditing editing = new MessageEditing(sending, encoders);
+        MessageSending sending = new MessageSending(
+                metadata, brokers, search, settings, user -> decoder.encodersFor(user, encoders), time);
+        MessageEditing editing = new MessageEditing(sending);
         ConnectorActions connectors = new ConnectorActions(connect);
         return Map.ofEntries(
                 Map.entry("/actions/offsets", preview(new OffsetReset(groups, offsets, brokers))),
@@ -195,18 +197,21 @@ public final class ActionPages {
         }
         String title = oneLine(plan.title());
         LOG.info("{} at {} started a change in the console: {}", user.principal(), user.clientAddress(), title);
-        List<String> problems = null;
+        List<String> problems;
+        Outcome outcome = Outcome.UNKNOWN;
         ActionPlan.Report report;
         try {
             problems = plan.change().apply(user);
+            outcome = problems.isEmpty() ? Outcome.OK : Outcome.UNKNOWN;
         } catch (ActionException e) {
             problems = List.of(e.getMessage());
+            outcome = e instanceof UnknownOutcomeException ? Outcome.UNKNOWN : Outcome.REFUSED;
         } finally {
             report = plan.report().get();
             report.notes().forEach(note -> LOG.info("{}: {}", title, oneLine(note)));
             String action =
                     report.notes().isEmpty() ? plan.title() : plan.title() + ". " + String.join(" ", report.notes());
-            auditor.onConsoleAction(user, plan.subject(), action, problems != null && problems.isEmpty());
+            auditor.onConsoleAction(user, plan.subject(), action, outcome);
         }
         if (problems.isEmpty()) {
             LOG.info("The change is complete: {}", title);

@@ -18,7 +18,8 @@ import java.util.function.Supplier;
  * @param rows what will be different afterwards
  * @param next the page that shows the result
  * @param change makes the change for a user. It checks permissions again, because they can have been revoked. It returns what did
- *     not work, one sentence each, or throws an {@link ActionException} if nothing has changed.
+ *     not work, one sentence each, or throws an {@link ActionException} if nothing has changed, or an
+ *     {@link UnknownOutcomeException}.
  * @param report says how far the change has come, also after a failure
  */
 record ActionPlan(

@@ -10,6 +10,7 @@ import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerClient;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -27,17 +28,40 @@ public final class Checks {
     /** The default topics of the schema registry and of Kafka Connect. Kafka's own begin with two underscores. */
     private static final Pattern INTERNAL = Pattern.compile("__.*|_schemas|connect-(configs|offsets|status)");
 
+    /** The errors with which a broker rejects a change before it begins. After any other, it may have been made. */
+    private static final Set<Errors> REFUSALS = Set.of(
+            Errors.CLUSTER_AUTHORIZATION_FAILED,
+            Errors.GROUP_AUTHORIZATION_FAILED,
+            Errors.TOPIC_AUTHORIZATION_FAILED,
+            Errors.INVALID_CONFIG,
+            Errors.INVALID_PARTITIONS,
+            Errors.INVALID_REPLICATION_FACTOR,
+            Errors.INVALID_REQUEST,
+            Errors.NON_EMPTY_GROUP,
+            Errors.POLICY_VIOLATION,
+            Errors.TOPIC_ALREADY_EXISTS,
+            Errors.TOPIC_DELETION_DISABLED);
+
     private Checks() {}
 
     /** @param api the request that the user would send as a Kafka client */
     static void permission(User user, ApiKeys api, AclOperation operation, ResourceType type, String name) {
-        if (!user.calling(api).may(operation, type, name)) {
+        permission(user.calling(api), operation, type, name);
+    }
+
+    private static void permission(User user, AclOperation operation, ResourceType type, String name) {
+        if (!user.may(operation, type, name)) {
             throw new ActionException(user.refusal(operation, type, name));
         }
     }
 
     static void clusterPermission(User user, ApiKeys api, AclOperation operation) {
         permission(user, api, operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+    }
+
+    /** @param operation the name in the audit log of an action that is no Kafka request */
+    static void administrator(User user, String operation) {
+        permission(user.calling(operation), AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
     /** Checks at the confirmation that the user has seen the warning that applies now. Both can be null. */
@@ -91,7 +115,7 @@ public final class Checks {
     static <R> R await(String broker, CompletableFuture<R> answer) {
         R result = BrokerClient.await(answer);
         if (result == null) {
-            throw new ActionException(
+            throw new UnknownOutcomeException(
                     broker + " does not answer. Look whether something has changed before you try again.");
         }
         return result;
@@ -99,8 +123,11 @@ public final class Checks {
 
     /** @param message the broker's error message; can be null */
     static void noError(short code, String message) {
-        if (code != Errors.NONE.code()) {
-            throw new ActionException(reason(code, message));
+        Errors error = Errors.forCode(code);
+        if (error != Errors.NONE) {
+            throw REFUSALS.contains(error)
+                    ? new ActionException(reason(code, message))
+                    : new UnknownOutcomeException(reason(code, message));
         }
     }
 

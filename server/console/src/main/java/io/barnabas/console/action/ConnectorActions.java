@@ -1,7 +1,5 @@
 package io.barnabas.console.action;
 
-import io.barnabas.common.acl.AclOperation;
-import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
 import io.barnabas.console.integration.JsonSource;
 import io.barnabas.console.page.Section;
@@ -35,7 +33,8 @@ final class ConnectorActions {
     }
 
     private ActionPlan plan(Request request, User user, String verb, String effect, String method, String command) {
-        requirePermission(user);
+        String operation = verb + "Connector";
+        Checks.administrator(user, operation);
         if (connect == null) {
             throw new ActionException("This broker does not know Kafka Connect. Set barnabas.connect.url.");
         }
@@ -48,24 +47,22 @@ final class ConnectorActions {
             throw new ActionException(e.getMessage());
         }
         return new ActionPlan(
-                new Subject(verb + "Connector", "Connector", name),
+                new Subject(operation, "Connector", name),
                 verb + " connector " + name,
                 List.of(effect),
                 List.of(),
                 List.of(),
                 Section.CONNECTORS.path(),
                 confirming -> {
-                    requirePermission(confirming);
+                    Checks.administrator(confirming, operation);
                     try {
                         connect.send(method, path + command, null);
                         return List.of();
+                    } catch (JsonSource.RefusedException e) {
+                        throw new ActionException(e.getMessage());
                     } catch (IOException e) {
                         return List.of(e.getMessage());
                     }
                 });
-    }
-
-    private static void requirePermission(User user) {
-        Checks.clusterPermission(user, ApiKeys.DESCRIBE_CLUSTER, AclOperation.ALTER);
     }
 }

@@ -44,7 +44,8 @@ final class GroupDeletion implements Action {
         // Null if the coordinator does not respond.
         List<GroupOffset> offsets = groups.committed(List.of(group)).get(group);
         boolean hasNone = offsets != null && offsets.isEmpty();
-        String warning = "This deletes its " + (offsets == null ? "offsets" : Format.count(offsets.size(), "offset"))
+        boolean showsCount = offsets != null && GroupOffset.areVisible(offsets, user);
+        String warning = "This deletes its " + (showsCount ? Format.count(offsets.size(), "offset") : "offsets")
                 + " for good. If its consumers start again, they skip messages or read them again, as "
                 + (described.isShareGroup() ? "share." : "") + "auto.offset.reset says.";
         return new ActionPlan(

@@ -2,7 +2,6 @@ package io.barnabas.console.action;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.common.SchemaEncoder;
 import io.barnabas.common.SchemaEncoder.Encoded;
 import io.barnabas.console.access.User;
 import io.barnabas.console.action.MessageForm.Input;
@@ -27,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The action "Edit and send". The form has only texts, and a text cannot carry every byte. So the preview reads the stored message
@@ -39,12 +37,9 @@ final class MessageEditing {
             Set.of(FieldFormat.AUTOMATIC, FieldFormat.TEXT, FieldFormat.JSON);
 
     private final MessageSending sending;
-    private final Supplier<SchemaEncoder> encoders;
 
-    /** @param encoders null if the broker has no schema registry */
-    MessageEditing(MessageSending sending, Supplier<SchemaEncoder> encoders) {
+    MessageEditing(MessageSending sending) {
         this.sending = sending;
-        this.encoders = encoders;
     }
 
     /** The differences from a stored message. A plan keeps only these, because the message can have megabytes. */
@@ -85,7 +80,7 @@ final class MessageEditing {
     MessageForm form(Request request, User user) {
         String topic = request.parameter("topic");
         Message message = sending.read(user, topic, partition(request), offset(request));
-        Map<String, StoredPart> parts = parts(request, message);
+        Map<String, StoredPart> parts = parts(request, message, user);
         List<Input> headers = new ArrayList<>();
         for (MessageHeader header : message.headers()) {
             headers.add(input(HEADER + headers.size(), header.name(), header.value(), parts));
@@ -125,7 +120,7 @@ final class MessageEditing {
     }
 
     /** The parts by the names of their fields, without a key or value that is null. Together they fit into a request. */
-    private Map<String, StoredPart> parts(Request request, Message message) {
+    private Map<String, StoredPart> parts(Request request, Message message, User user) {
         Map<String, StoredPart> parts = new LinkedHashMap<>();
         for (Part part : Part.values()) {
             if (part.isIn(message)) {
@@ -136,7 +131,7 @@ final class MessageEditing {
                                 part,
                                 message,
                                 MessageSending.format(request, part),
-                                encoders));
+                                sending.encodersFor(user)));
             }
         }
         for (int i = 0; i < message.headers().size(); i++) {
@@ -166,7 +161,7 @@ final class MessageEditing {
         int checksum = (int) Checks.number(request.parameter("checksum"), "checksum", 0xffff_ffffL);
         Message stored = sending.readAgain(user, from, partition, offset, checksum);
         Target target = sending.new Target(from, topic, user);
-        Map<String, StoredPart> parts = parts(request, stored);
+        Map<String, StoredPart> parts = parts(request, stored, user);
 
         Edits edits = new Edits();
         List<String> notes = new ArrayList<>();

@@ -20,7 +20,7 @@ public record MessageForm(
     /** The address of the form. With a partition and an offset, it has that message. */
     public static final String PATH = "/actions/compose";
 
-    /** The most characters of all texts after URL encoding. The HTTP server accepts 64 kB, and the form has more fields. */
+    /** The most characters of all texts after URL encoding. Indenting and editing must leave them below the limit of a form. */
     static final int MAX_CHARS = 56_000;
 
     /**

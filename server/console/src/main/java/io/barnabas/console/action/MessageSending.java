@@ -70,16 +70,16 @@ final class MessageSending {
     private final BrokerClient brokers;
     private final MessageSearch search;
     private final TopicSettings settings;
-    private final Supplier<SchemaEncoder> encoders;
+    private final Function<User, Supplier<SchemaEncoder>> encoders;
     private final Time time;
 
-    /** @param encoders null if the broker has no schema registry */
+    /** @param encoders see {@link #encodersFor} */
     MessageSending(
             Supplier<MetadataImage> metadata,
             BrokerClient brokers,
             MessageSearch search,
             TopicSettings settings,
-            Supplier<SchemaEncoder> encoders,
+            Function<User, Supplier<SchemaEncoder>> encoders,
             Time time) {
         this.metadata = metadata;
         this.brokers = brokers;
@@ -133,7 +133,12 @@ final class MessageSending {
     }
 
     private TopicSchemas schemasOf(TopicImage topic, User user) {
-        return new TopicSchemas(topic, search, encoders, user);
+        return new TopicSchemas(topic, search, encodersFor(user), user);
+    }
+
+    /** Encoders that reveal no schemas of other teams to the user; null if the broker has no schema registry. */
+    Supplier<SchemaEncoder> encodersFor(User user) {
+        return encoders.apply(user);
     }
 
     ActionPlan planNew(Request request, User user) {
@@ -456,15 +461,6 @@ final class MessageSending {
                     produce(topic.name(), partition, confirmed.apply(confirming).batch(time.milliseconds()));
                     return List.of();
                 });
-    }
-
-    /** A batch was not acknowledged, but may be stored. */
-    static final class UnknownOutcomeException extends ActionException {
-        private static final long serialVersionUID = 1L;
-
-        UnknownOutcomeException(String message) {
-            super(message);
-        }
     }
 
     /** Sends a batch once. After any {@link ActionException} but an {@link UnknownOutcomeException}, it is not stored. */

@@ -95,7 +95,8 @@ final class Replay implements Action {
             throw new ActionException("The search covers too many partitions. Choose one partition, or a later time.");
         }
         Target target = sending.new Target(from.name(), to, user);
-        CommittedScan scan = new CommittedScan(search, from.name(), form.toFilter(decoder), MAX_SEARCH_MS);
+        CommittedScan scan =
+                new CommittedScan(search, from.name(), form.toFilter(decoder.forUser(user)), MAX_SEARCH_MS);
         ReplaySelection selection = new ReplaySelection(range, scan, target);
         List<String> notes = new ArrayList<>(scan.leftOut());
         selection.leftOut().ifPresent(notes::add);

@@ -89,7 +89,7 @@ final class ReplayTransfer {
         }
         try {
             sending.produce(topic, batchPartition, batch.build());
-        } catch (MessageSending.UnknownOutcomeException e) {
+        } catch (UnknownOutcomeException e) {
             unknown = batch.count();
             throw e;
         }

@@ -1,7 +1,5 @@
 package io.barnabas.console.action;
 
-import io.barnabas.common.acl.AclOperation;
-import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
 import io.barnabas.console.integration.DiffView;
 import io.barnabas.console.integration.JsonSource;
@@ -24,6 +22,8 @@ import java.util.Objects;
  * repeats the form, so that a refused text can be corrected. The broker asks with its own credentials, so it is for administrators.
  */
 public final class SchemaRegistration implements Page {
+    private static final String OPERATION = "RegisterSchema";
+
     private final JsonSource registry;
     private final ActionPages actions;
     private final int brokerId;
@@ -55,7 +55,7 @@ public final class SchemaRegistration implements Page {
     @Override
     public Response show(Request request, User user) {
         try {
-            requirePermission(user);
+            Checks.administrator(user, OPERATION);
         } catch (ActionException e) {
             return actions.impossible(e.getMessage(), user);
         }
@@ -98,7 +98,7 @@ public final class SchemaRegistration implements Page {
             return new Check(subject, schema, latest, verdict, List.of(), null);
         }
         ActionPlan plan = new ActionPlan(
-                new Subject("RegisterSchema", "Subject", subject),
+                new Subject(OPERATION, "Subject", subject),
                 title(subject),
                 List.of(),
                 List.of(),
@@ -112,7 +112,7 @@ public final class SchemaRegistration implements Page {
     }
 
     private static List<String> register(SubjectClient client, Version schema, Version latest, User user) {
-        requirePermission(user);
+        Checks.administrator(user, OPERATION);
         try {
             if (!Objects.equals(client.latest(), latest)) {
                 throw new ActionException(
@@ -120,6 +120,8 @@ public final class SchemaRegistration implements Page {
             }
             client.register(schema);
             return List.of();
+        } catch (JsonSource.RefusedException e) {
+            throw new ActionException(e.getMessage());
         } catch (IOException e) {
             return List.of(e.getMessage());
         }
@@ -127,9 +129,5 @@ public final class SchemaRegistration implements Page {
 
     private static String title(String subject) {
         return "Register a schema for " + subject;
-    }
-
-    private static void requirePermission(User user) {
-        Checks.clusterPermission(user, ApiKeys.DESCRIBE_CLUSTER, AclOperation.ALTER);
     }
 }

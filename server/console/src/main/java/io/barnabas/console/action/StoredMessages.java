@@ -1,6 +1,7 @@
 package io.barnabas.console.action;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.page.Format;
 import io.barnabas.metadata.TopicImage;
@@ -52,7 +53,7 @@ final class StoredMessages {
     }
 
     /** Blocks for some seconds if a broker does not respond. */
-    StoredMessages(TopicImage topic, PartitionOffsets offsets, ReplicaSizes sizes) {
+    StoredMessages(TopicImage topic, PartitionOffsets offsets, ReplicaSizes sizes, User user) {
         this.offsets = offsets;
         partitions = topic.partitions().stream()
                 .map(partition -> new TopicPartition(topic.name(), partition.partitionIndex()))
@@ -63,7 +64,9 @@ final class StoredMessages {
         Map<TopicPartition, Long> ends = offsets.find(partitions, PartitionOffsets.LATEST);
         Map<TopicPartition, Long> bytes = new HashMap<>();
         replicas.join().forEach(replica -> bytes.merge(replica.partition(), replica.bytes(), Math::max));
-        replicas.join().forEach(replica -> bytesOfReplicas.merge(replica.partition(), replica.bytes(), Long::sum));
+        if (user.mayDescribeCluster()) {
+            replicas.join().forEach(replica -> bytesOfReplicas.merge(replica.partition(), replica.bytes(), Long::sum));
+        }
         starts.join().forEach((tp, start) -> {
             if (ends.containsKey(tp)) {
                 boolean isLocal = localStarts.join().getOrDefault(tp, start) <= start;
@@ -122,7 +125,7 @@ final class StoredMessages {
                 unknown++;
             } else if (count > 0) {
                 messages += count;
-                long size = log.bytes() == 0 ? 0 : bytesOfReplicas.get(log.partition());
+                long size = log.bytes() == 0 ? 0 : bytesOfReplicas.getOrDefault(log.partition(), 0L);
                 bytes += Math.round((double) size * count / log.messages());
             }
         }

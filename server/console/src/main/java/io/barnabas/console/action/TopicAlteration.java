@@ -26,7 +26,7 @@ import io.barnabas.server.link.BrokerClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Changes a setting of a topic, or adds partitions. */
@@ -40,7 +40,7 @@ final class TopicAlteration {
 
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;
-    private final Function<TopicImage, StoredMessages> stored;
+    private final BiFunction<TopicImage, User, StoredMessages> stored;
     private final Supplier<Map<String, String>> defaults;
     private final int brokerId;
     private final Time time;
@@ -52,7 +52,7 @@ final class TopicAlteration {
     TopicAlteration(
             Supplier<MetadataImage> metadata,
             BrokerClient brokers,
-            Function<TopicImage, StoredMessages> stored,
+            BiFunction<TopicImage, User, StoredMessages> stored,
             Supplier<Map<String, String>> defaults,
             int brokerId,
             Time time) {
@@ -86,7 +86,8 @@ final class TopicAlteration {
         String byDefault = defaultOf(name);
         Map<String, String> after = new HashMap<>(before);
         after.put(name, value.isEmpty() ? byDefault : value);
-        SettingEffect effect = SettingEffect.of(name, before, after, () -> stored.apply(topic), time.milliseconds());
+        SettingEffect effect =
+                SettingEffect.of(name, before, after, () -> stored.apply(topic, user), time.milliseconds());
         String wanted = SettingText.of(name, after.get(name));
         return new ActionPlan(
                 Subject.of(api, ResourceType.TOPIC, topic.name()),

@@ -51,7 +51,7 @@ final class TopicCreation implements Action {
             result.configs().forEach(setting -> effective.put(setting.name(), setting.value()));
         }
         String retention = SettingText.retention(effective);
-        if (retention != null) {
+        if (retention != null && user.maySee(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic.name())) {
             notes.add("Retention: " + retention + ".");
         }
         if (result.replicationFactor() == 1) {
@@ -125,12 +125,12 @@ final class TopicCreation implements Action {
                 MAX_VERSION,
                 (CreateTopicsResponseData read) -> read));
         if (response == null) {
-            throw new ActionException(
+            throw new UnknownOutcomeException(
                     "The controller does not answer. Look whether the topic exists before you try again.");
         }
         CreatableTopicResult result = response.topics().get(0);
         if (result.errorCode() == Errors.REQUEST_TIMED_OUT.code()) {
-            throw new ActionException("The topic exists, but some of its partitions have no leaders yet.");
+            throw new UnknownOutcomeException("The topic exists, but some of its partitions have no leaders yet.");
         }
         // The controller's message names the other topic, which the user may not be allowed to describe.
         if (result.errorCode() == Errors.INVALID_TOPIC_EXCEPTION.code()

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Deletes the messages of a topic, or the topic itself. */
@@ -41,13 +41,13 @@ final class TopicDeletion {
     private final Supplier<MetadataImage> metadata;
     private final BrokerClient brokers;
     private final TopicSettings settings;
-    private final Function<TopicImage, StoredMessages> stored;
+    private final BiFunction<TopicImage, User, StoredMessages> stored;
 
     TopicDeletion(
             Supplier<MetadataImage> metadata,
             BrokerClient brokers,
             TopicSettings settings,
-            Function<TopicImage, StoredMessages> stored) {
+            BiFunction<TopicImage, User, StoredMessages> stored) {
         this.metadata = metadata;
         this.brokers = brokers;
         this.settings = settings;
@@ -60,7 +60,7 @@ final class TopicDeletion {
         if (!SettingEffect.deletes(Checks.settings(settings, topic.name()))) {
             throw new ActionException(NEEDS_DELETE);
         }
-        StoredMessages messages = stored.apply(topic);
+        StoredMessages messages = stored.apply(topic, user);
         Map<TopicPartition, Long> ends = messages.ends();
         if (ends.size() < topic.partitionCount()) {
             throw new ActionException("Not all leaders of the topic answer. Try again in a few seconds.");
@@ -125,7 +125,7 @@ final class TopicDeletion {
     ActionPlan planDeletion(Request request, User user) {
         ApiKeys api = ApiKeys.DELETE_TOPICS;
         TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.DELETE, request.parameter("topic"));
-        StoredMessages messages = stored.apply(topic);
+        StoredMessages messages = stored.apply(topic, user);
         return new ActionPlan(
                 Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Delete topic " + topic.name(),

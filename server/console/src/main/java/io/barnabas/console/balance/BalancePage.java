@@ -91,7 +91,7 @@ public final class BalancePage implements Page {
                         visible(stalledFirst, user),
                         plan == null ? List.of() : visible(plan.planned().stream(), user),
                         commands.get(),
-                        actions));
+                        actions && user.isAdministrator()));
         // The browser sends the task that it shows. After a task, its plan would offer moves that have been made.
         Map<String, String> headers = new HashMap<>(page.headers());
         if (!request.parameter("task").isEmpty() && !request.parameter("task").equals(status.task())) {

@@ -85,7 +85,7 @@ public final class BrokersPage implements Page {
      *
      * @param sort the parameter with the order of the brokers
      * @param balancer its status, with the drained and the demoted brokers
-     * @param actions whether this broker allows actions
+     * @param actions whether the page offers actions
      * @param moves null if the controller does not answer
      * @param moveCount all moves. Only the first ones are shown
      * @param clients connections of this broker
@@ -156,7 +156,7 @@ public final class BrokersPage implements Page {
                         broker.brokerId(),
                         rows(metadata, request.tls() == null ? "http://" : "https://"),
                         balancer.status(),
-                        broker.config().get(BarnabasConfigs.HTTP_ACTIONS),
+                        broker.config().get(BarnabasConfigs.HTTP_ACTIONS) && user.isAdministrator(),
                         moves == null
                                 ? null
                                 : moves.first().stream()

@@ -1,6 +1,7 @@
 package io.barnabas.console.groups;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.console.access.User;
 import io.barnabas.server.link.PartitionOffsets;
 import java.util.Collection;
 import java.util.List;
@@ -31,6 +32,14 @@ public record GroupOffset(TopicPartition partition, long committed, long lag, bo
 
     public GroupOffset(TopicPartition partition, long committed, long lag, boolean isShared) {
         this(partition, committed, lag, isShared, 0);
+    }
+
+    /** Whether the user may describe all topics of these offsets, and so may see totals of them. */
+    public static boolean areVisible(List<GroupOffset> offsets, User user) {
+        return offsets.stream()
+                .map(offset -> offset.partition().topic())
+                .distinct()
+                .allMatch(user::maySeeTopic);
     }
 
     public boolean hasNoCommit() {

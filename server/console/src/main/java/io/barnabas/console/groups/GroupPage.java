@@ -109,6 +109,7 @@ public final class GroupPage implements Page {
      * @param address the address of this page with its parameters
      * @param explanation the meaning of the state, with advice if nobody reads
      * @param withoutCommit explains which messages the lag leaves out; can be empty
+     * @param lags null if the user may not describe all topics that the graph adds up
      * @param memberCount can be larger than the number of rows
      * @param settings the most important ones of a share group, if the user may see them
      * @param resetTopics the topics whose offsets can be reset now
@@ -138,7 +139,7 @@ public final class GroupPage implements Page {
     @Override
     public Response show(Request request, User user) {
         String id = request.parameter(NAME);
-        if (!user.maySee(AclOperation.DESCRIBE, ResourceType.GROUP, id)) {
+        if (!user.maySeeGroup(id)) {
             return Response.text(403, user.refusal(AclOperation.DESCRIBE, ResourceType.GROUP, id));
         }
         GroupDescription group = groups.describe(List.of(id)).get(id);
@@ -167,7 +168,7 @@ public final class GroupPage implements Page {
         return templates.render(
                 "group",
                 new Frame(id, Section.GROUPS, user, brokerId),
-                content(request, user, group, members, positions));
+                content(request, user, group, members, positions, GroupOffset.areVisible(committed, user)));
     }
 
     private static List<Member> members(GroupDescription group, Predicate<TopicPartition> visible) {
@@ -248,7 +249,8 @@ public final class GroupPage implements Page {
             User user,
             GroupDescription group,
             List<Member> members,
-            Map<TopicPartition, Position> positions) {
+            Map<TopicPartition, Position> positions,
+            boolean showsGraph) {
         String id = group.id();
         String sort = request.parameter(Sorting.SORT);
         String memberSort = request.parameter(MEMBERS);
@@ -262,6 +264,7 @@ public final class GroupPage implements Page {
         List<PartitionRow> partitionRows = partitionsBy.sort(positions.values().stream()
                 .map(position -> row(position, lagsMs))
                 .toList());
+        boolean mayReset = actions && user.maySee(AclOperation.READ, ResourceType.GROUP, id);
         return new Group(
                 id,
                 address(id, sort, memberSort, from),
@@ -276,14 +279,14 @@ public final class GroupPage implements Page {
                 Lag.of(group.state(), counted),
                 withoutCommit(counted),
                 Lag.time(counted, lagsMs).text(),
-                graphs.apply(id),
-                Format.count(group.members().size()),
+                showsGraph ? graphs.apply(id) : null,
+                members.size() < group.members().size() ? "hidden" : Format.count(members.size()),
                 memberRows.subList(0, Math.min(memberRows.size(), MAX_MEMBERS)),
                 Slice.of(partitionRows, from, index -> address(id, sort, memberSort, index)),
                 settings(group, user),
-                actions && group.members().isEmpty() && !group.isShareGroup() ? topics(positions) : List.of(),
-                actions ? whyNoReset(group) : "",
-                actions && group.state().equals("Empty"));
+                mayReset && group.members().isEmpty() && !group.isShareGroup() ? topics(positions, user) : List.of(),
+                mayReset ? whyNoReset(group) : "",
+                actions && group.state().equals("Empty") && user.maySee(AclOperation.DELETE, ResourceType.GROUP, id));
     }
 
     private static String whyNoReset(GroupDescription group) {
@@ -352,11 +355,12 @@ public final class GroupPage implements Page {
         };
     }
 
-    private static List<String> topics(Map<TopicPartition, Position> positions) {
+    private static List<String> topics(Map<TopicPartition, Position> positions, User user) {
         return positions.values().stream()
                 .filter(Position::exists)
                 .map(position -> position.offset().partition().topic())
                 .distinct()
+                .filter(topic -> user.maySee(AclOperation.READ, ResourceType.TOPIC, topic))
                 .toList();
     }
 

@@ -1,7 +1,5 @@
 package io.barnabas.console.groups;
 
-import io.barnabas.common.acl.AclOperation;
-import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.ListGroupsResponseData.ListedGroup;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Format;
@@ -13,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -43,7 +42,7 @@ public final class GroupTable {
     public record Readers(List<Row> rows, List<String> problems) {}
 
     /** The part of a description that a row needs. */
-    private record Summary(boolean exists, String state, int members) {}
+    private record Summary(boolean exists, String state, Integer members) {}
 
     /** @param committed has only groups that are described */
     private record Details(Map<String, Summary> described, Map<String, List<GroupOffset>> committed) {
@@ -87,21 +86,23 @@ public final class GroupTable {
     /** One row for each group, with its lag in the topics that the user may describe. */
     private List<Row> rows(List<ListedGroup> listed, User user) {
         List<ListedGroup> first = listed.subList(0, Math.min(listed.size(), MAX_SORTED));
-        return rows(listed, read(ids(visible(first, user)), user::maySeeTopic));
+        return rows(listed, read(ids(first), user::maySeeTopic, user::maySeeTopic));
     }
 
     /** The lag of groups in all their topics. Groups whose coordinator does not answer are left out. */
     public Map<String, Lag> lags(Collection<String> ids) {
-        Details details = read(List.copyOf(ids), topic -> true);
+        Details details = read(List.copyOf(ids), topic -> true, topic -> true);
         return details.committed().keySet().stream().collect(Collectors.toMap(id -> id, details::lag));
     }
 
     /** The groups that the user may describe, and that have offsets in the topic or a member that consumes it. */
     public Readers readers(String topic, User user) {
         ClusterGroups.Listing listing = groups.list();
-        List<ListedGroup> visible = visible(listing.groups(), user);
+        List<ListedGroup> visible = listing.groups().stream()
+                .filter(group -> user.maySeeGroup(group.groupId()))
+                .toList();
         List<ListedGroup> asked = visible.subList(0, Math.min(visible.size(), MAX_REQUESTED));
-        Details details = read(ids(asked), topic::equals);
+        Details details = read(ids(asked), topic::equals, user::maySeeTopic);
         Map<String, List<GroupOffset>> committed = details.committed();
         List<ListedGroup> readers = asked.stream()
                 .filter(group ->
@@ -115,10 +116,11 @@ public final class GroupTable {
         return new Readers(rows(readers, details), problems);
     }
 
-    private static List<ListedGroup> visible(List<ListedGroup> listed, User user) {
-        return listed.stream()
-                .filter(group -> user.maySee(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId()))
-                .toList();
+    /** The groups whose lag in all their topics the user may see. */
+    public Set<String> withVisibleLag(List<String> ids, User user) {
+        Map<String, List<GroupOffset>> committed = groups.committed(ids);
+        committed.values().removeIf(all -> !GroupOffset.areVisible(all, user));
+        return committed.keySet();
     }
 
     private static List<String> ids(List<ListedGroup> listed) {
@@ -126,8 +128,9 @@ public final class GroupTable {
     }
 
     /** The offsets of groups with their lag, in the topics that exist and count. */
-    private Details read(List<String> ids, Predicate<String> counts) {
+    private Details read(List<String> ids, Predicate<String> counts, Predicate<String> isVisible) {
         Map<String, Boolean> topics = new HashMap<>();
+        Map<String, Boolean> visible = new HashMap<>();
         // An assignment can have any names, so only those of existing topics are kept.
         Predicate<String> isCounted =
                 topic -> groups.partitionCount(topic) > 0 && topics.computeIfAbsent(topic, counts::test);
@@ -146,7 +149,9 @@ public final class GroupTable {
                                 new Summary(
                                         group.exists(),
                                         group.state(),
-                                        group.members().size()));
+                                        group.showsMembers(tp -> visible.computeIfAbsent(tp.topic(), isVisible::test))
+                                                ? group.members().size()
+                                                : null));
                         committed.computeIfPresent(
                                 id,
                                 (same, all) -> missing.addTo(all, group.topics().filter(isCounted)));

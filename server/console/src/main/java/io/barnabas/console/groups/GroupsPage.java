@@ -72,6 +72,7 @@ public final class GroupsPage implements Page {
         String wanted = search.toLowerCase(Locale.ROOT);
         List<ListedGroup> found = listing.groups().stream()
                 .filter(group -> group.groupId().toLowerCase(Locale.ROOT).contains(wanted))
+                .filter(group -> user.maySeeGroup(group.groupId()))
                 .toList();
         String from = request.parameter(Slice.FROM);
         String sort = request.parameter(Sorting.SORT);

@@ -2,6 +2,7 @@ package io.barnabas.console.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.console.access.User;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.Map;
@@ -32,8 +33,24 @@ public interface JsonSource {
         return URLEncoder.encode(name, UTF_8).replace("+", "%20");
     }
 
+    /** Why a request to the schema registry has failed. Its address is only for users with Describe on the cluster. */
+    static String reason(IOException failure, User user) {
+        return failure instanceof RefusedException || user.mayDescribeCluster()
+                ? failure.getMessage()
+                : "The schema registry does not answer, or has failed.";
+    }
+
+    /** The answer of a server that rejects a request with a status of 400 to 499, and so has changed nothing. */
+    class RefusedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public RefusedException(String message) {
+            super(message);
+        }
+    }
+
     /** The answer of a server that lacks the resource. */
-    final class NotFoundException extends IOException {
+    final class NotFoundException extends RefusedException {
         private static final long serialVersionUID = 1L;
 
         public NotFoundException(String message) {

@@ -57,8 +57,11 @@ final class RestSource implements JsonSource {
             String message = JsonValues.text(JsonValues.object(json), "message");
             if (!message.isEmpty()) {
                 String refusal = name + " refuses the request: " + message;
-                throw response.status() == HttpURLConnection.HTTP_NOT_FOUND
-                        ? new NotFoundException(refusal)
+                if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+                    throw new NotFoundException(refusal);
+                }
+                throw response.status() < HttpURLConnection.HTTP_INTERNAL_ERROR
+                        ? new RefusedException(refusal)
                         : new IOException(refusal);
             }
         } catch (IllegalArgumentException e) {

@@ -92,7 +92,7 @@ public final class SubjectPage implements Page {
         try {
             subject = subject(name, version);
         } catch (IOException e) {
-            subject = new Subject(name, e.getMessage(), List.of(), null, "", null, List.of());
+            subject = new Subject(name, JsonSource.reason(e, user), List.of(), null, "", null, List.of());
         }
         return templates.render("subject", new Frame(name, Section.SCHEMAS, user, brokerId), subject);
     }

@@ -87,7 +87,7 @@ public final class SubjectsPage implements Page {
                     index -> Address.of(path, SEARCH, search, Sorting.SORT, sort, Slice.FROM, index));
             return new Subjects(true, search, register, "", by, rows);
         } catch (IOException e) {
-            return new Subjects(true, search, register, e.getMessage(), by, null);
+            return new Subjects(true, search, register, JsonSource.reason(e, user), by, null);
         }
     }
 

@@ -42,7 +42,7 @@ public record TopicSubjects(List<Latest> subjects, String problem) {
                     found,
                     names.size() > MAX_SUBJECTS ? "The topic has more subjects. The page Schemas lists all." : "");
         } catch (IOException e) {
-            return new TopicSubjects(found, e.getMessage());
+            return new TopicSubjects(found, JsonSource.reason(e, user));
         }
     }
 }

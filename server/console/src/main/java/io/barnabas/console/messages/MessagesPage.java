@@ -3,6 +3,7 @@ package io.barnabas.console.messages;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
 import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.page.Format;
@@ -215,14 +216,15 @@ public final class MessagesPage implements Page {
     public Response show(Request request, User user) {
         String name = request.parameter(TOPIC);
         TopicImage topic = metadata.get().topic(name);
-        if (!user.may(AclOperation.READ, ResourceType.TOPIC, name) || topic == null) {
+        if (!user.calling(ApiKeys.FETCH).may(AclOperation.READ, ResourceType.TOPIC, name) || topic == null) {
             return Response.text(404, "There is no topic " + name + ", or " + user.principal() + " may not read it.");
         }
         SearchForm form = SearchForm.of(request, topic.indexLimit() - 1);
         Messages page;
         try {
             boolean isSingle = request.isTrue(SINGLE);
-            Filter filter = (isSingle ? form.withoutSearch().withUncommitted() : form).toFilter(schemas);
+            Filter filter = (isSingle ? form.withoutSearch().withUncommitted() : form)
+                    .toFilter(schemas.forUser(user));
             Columns.check(form.columns());
             if (List.of(EXACT, JSON_LINES, CSV).contains(request.parameter(DOWNLOAD))) {
                 return download(request, form, filter, user);

@@ -22,6 +22,7 @@ public final class Assets {
             "console.js", SCRIPT,
             "console.css", STYLE,
             "theme.js", SCRIPT,
+            "sign-out.js", SCRIPT,
             "icon.svg", "image/svg+xml",
             "icons.svg", "image/svg+xml",
             "htmx.min.js", SCRIPT,

@@ -1,5 +1,7 @@
 package io.barnabas.console.page;
 
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
 import io.barnabas.console.access.User;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,11 +34,21 @@ public record Frame(
         return !off.contains(Section.ACTIONS);
     }
 
-    /** The entries of the features that are on, by their heading. */
+    /** Whether this broker allows changes, and the user has this permission on the topic. */
+    public boolean offers(AclOperation operation, String topic) {
+        return hasActions() && user.maySee(operation, ResourceType.TOPIC, topic);
+    }
+
+    /** Whether to offer a form in which the user enters a topic, for which it needs this permission. */
+    public boolean offersForSomeTopic(AclOperation operation) {
+        return hasActions() && user.mayUseSomeTopic(operation);
+    }
+
+    /** The entries of the features that are on and that the user may open, by their heading. */
     public Map<String, List<Section>> sidebar() {
         Map<String, List<Section>> groups = new LinkedHashMap<>();
         for (Section entry : Section.values()) {
-            if (entry.group() != null && !off.contains(entry)) {
+            if (entry.group() != null && !off.contains(entry) && entry.isOpenTo(user)) {
                 groups.computeIfAbsent(entry.group(), name -> new ArrayList<>()).add(entry);
             }
         }

@@ -20,22 +20,24 @@ public final class PageThreads implements AutoCloseable {
     private static final long IDLE_S = 30;
 
     private final Access access;
+    private final ErrorPages errors;
     private final ThreadPoolExecutor threads = DaemonThreads.pool("console", THREADS, MAX_WAITING, IDLE_S);
 
-    public PageThreads(Access access) {
+    public PageThreads(Access access, ErrorPages errors) {
         this.access = access;
+        this.errors = errors;
     }
 
-    /** The page for users who may describe the cluster. */
+    /** The page for the users whom the console admits, and whom {@link OpenPages} lets open it. */
     public Site site(Page page) {
-        return (request, reply) -> access.checkDescribe(
+        return (request, reply) -> access.admit(
                 request,
                 user -> {
                     try {
                         threads.execute(() -> {
                             Response response;
                             try {
-                                response = page.show(request, user);
+                                response = errors.inLayout(OpenPages.show(page, request, user), request, user);
                             } catch (PluginException e) {
                                 response = Access.UNDECIDED;
                             } catch (RuntimeException | Error e) {

@@ -1,5 +1,8 @@
 package io.barnabas.console.page;
 
+import io.barnabas.common.acl.AclOperation;
+import io.barnabas.common.acl.ResourceType;
+import io.barnabas.console.access.User;
 import java.util.Locale;
 
 /** The entries of the sidebar, in their order. */
@@ -44,6 +47,18 @@ public enum Section {
     /** The heading above the entry. It is empty for none, and null if the sidebar does not list the page while it is on. */
     public String group() {
         return group;
+    }
+
+    /** Whether the sidebar offers it. The page itself checks the permissions. */
+    boolean isOpenTo(User user) {
+        return switch (this) {
+            case TOPICS, GROUPS, SCHEMAS -> true;
+            case CONNECTORS -> user.isAdministrator();
+            case SETTINGS, QUOTAS ->
+                user.mayDescribeCluster()
+                        && user.maySee(AclOperation.DESCRIBE_CONFIGS, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+            default -> user.mayDescribeCluster();
+        };
     }
 
     /** The id of its symbol in {@code icons.svg}. */

@@ -11,6 +11,9 @@ import java.util.Set;
 
 /** Renders the templates in {@code src/main/jte}, which were compiled with this module. They escape all values. */
 public final class Templates {
+    /** The path at which a login with a password ends. */
+    public static final String SIGN_OUT = "/sign-out";
+
     /** The security headers of every page. The CSP forbids resources from other origins, inline scripts and framing. */
     private static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",
@@ -52,8 +55,19 @@ public final class Templates {
      * @param page its parameter {@code page}
      */
     public Response render(String template, Frame frame, Object page) {
+        return render(
+                template,
+                Map.of("frame", frame.in(cluster, off, signOutPath(frame.user().hasPassword())), "page", page));
+    }
+
+    /** The target of the link "Sign out"; empty if there is none. */
+    String signOutPath(boolean hasPassword) {
+        return signOutPath.isEmpty() && hasPassword ? SIGN_OUT : signOutPath;
+    }
+
+    Response render(String template, Map<String, Object> parameters) {
         StringOutput html = new StringOutput();
-        engine.render(template + ".jte", Map.of("frame", frame.in(cluster, off, signOutPath), "page", page), html);
+        engine.render(template + ".jte", parameters, html);
         byte[] bytes = prefix.addTo(html.toString()).getBytes(StandardCharsets.UTF_8);
         ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
         return new Response(200, "text/html; charset=utf-8", HEADERS, out -> {

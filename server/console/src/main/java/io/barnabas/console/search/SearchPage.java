@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The topics, consumer groups and brokers whose name contains a text. It finds only what their lists show to the user. */
@@ -76,9 +77,11 @@ public final class SearchPage implements Page {
         });
         groups.list().groups().stream()
                 .map(group -> group.groupId())
-                .filter(id -> position(part, id) >= 0)
+                .filter(id -> position(part, id) >= 0 && user.maySeeGroup(id))
                 .forEach(id -> found.add(new Result(Section.GROUPS, "group", id, GroupPage.address(id))));
-        for (int id : PartitionSurvey.of(image).loads().keySet()) {
+        Set<Integer> brokers =
+                user.mayDescribeCluster() ? PartitionSurvey.of(image).loads().keySet() : Set.of();
+        for (int id : brokers) {
             var live = image.brokers().get(id);
             boolean hasHost = live != null
                     && live.endPoints().stream().anyMatch(endPoint -> position(part, endPoint.host()) == 0);

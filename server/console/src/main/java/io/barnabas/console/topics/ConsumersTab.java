@@ -11,6 +11,7 @@ import io.barnabas.console.page.TopicTab;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.TopicImage;
 import java.util.List;
+import java.util.Set;
 
 /** The consumer groups that read a topic. */
 public record ConsumersTab(GroupTable groups, History history) implements TopicPage.Reader {
@@ -27,7 +28,8 @@ public record ConsumersTab(GroupTable groups, History history) implements TopicP
     @Override
     public Consumers read(TopicImage topic, Request request, User user) {
         GroupTable.Readers readers = groups.readers(topic.name(), user);
-        List<String> ids = readers.rows().stream().map(Row::id).toList();
+        Set<String> ids =
+                groups.withVisibleLag(readers.rows().stream().map(Row::id).toList(), user);
         String sort = request.parameter(Sorting.SORT);
         Sorting<Row> by =
                 GroupTable.sorting(sort, value -> TopicTab.CONSUMERS.address(topic.name(), Sorting.SORT, value));

@@ -18,7 +18,7 @@ public final class FaultTolerance {
     /** The lowest number of replicas in sync that a partition has. */
     private final int inSync;
 
-    /** @param minInSync the topic's min.insync.replicas */
+    /** @param minInSync the topic's min.insync.replicas; 0 if it is unknown */
     FaultTolerance(TopicImage topic, MetadataImage metadata, int minInSync, Commands commands) {
         this.topic = topic.name();
         this.partitions = topic.partitions();
@@ -34,6 +34,11 @@ public final class FaultTolerance {
 
     private boolean isAlive(int broker) {
         return metadata.brokers().containsKey(broker);
+    }
+
+    /** Whether {@link #forWriting} is known. */
+    public boolean knowsWriting() {
+        return minInSync > 0;
     }
 
     /** The number of brokers that can fail while producers with {@code acks=all} can still write to all partitions. */

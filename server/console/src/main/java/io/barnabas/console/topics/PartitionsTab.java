@@ -92,6 +92,7 @@ public final class PartitionsTab implements TopicPage.Reader {
      * The content of the page.
      *
      * @param address the address of this page with its parameters
+     * @param encryption null if the user may not see it, nor the sizes
      * @param tier null unless the topic is known to be tiered
      * @param total the sum of the {@code counted} partitions whose content is known; null if there are none
      * @param retention null if the user may not see the settings
@@ -123,12 +124,13 @@ public final class PartitionsTab implements TopicPage.Reader {
         List<Setting> all = TopicTab.SETTINGS.refusal(name, user) == null
                 ? settings.request(name).join()
                 : List.of();
+        // Kafka tells sizes, encryption and tiered storage only with Describe on the cluster.
+        boolean seesDisks = user.mayDescribeCluster();
         var tierResponses = statistics.requestTier(List.of(topic));
         Map<TopicPartition, Content> contents = statistics.read(List.of(topic));
-        TopicTier tier = TopicTier.of(tierResponses.join().values()).get(name);
+        TopicTier tier = seesDisks ? TopicTier.of(tierResponses.join().values()).get(name) : null;
         Commands commands = Commands.of(listeners, image.brokers().get(brokerId));
-        // The default is 1, which also stands for unknown settings.
-        int minInSync = Integer.parseInt(TopicSettings.values(all).getOrDefault("min.insync.replicas", "1"));
+        int minInSync = Integer.parseInt(TopicSettings.values(all).getOrDefault("min.insync.replicas", "0"));
         FaultTolerance tolerance = new FaultTolerance(topic, image, minInSync, commands);
         Stream<Problem> tierProblems = tier == null
                 ? Stream.empty()
@@ -136,7 +138,7 @@ public final class PartitionsTab implements TopicPage.Reader {
                         .map(problem -> Problem.of(problem, commands, name::equals));
         String sort = request.parameter(Sorting.SORT);
         String from = request.parameter(Slice.FROM);
-        Sorting<Row> by = sorting(name, sort.isEmpty() ? "partition" : sort);
+        Sorting<Row> by = sorting(name, sort.isEmpty() ? "partition" : sort, seesDisks);
         List<Row> rows = by.sort(topic.partitions().stream()
                 .map(partition -> new Row(
                         partition,
@@ -149,7 +151,7 @@ public final class PartitionsTab implements TopicPage.Reader {
                 topic,
                 replicationFactor(topic),
                 tolerance,
-                statistics.readEncryption(List.of(topic)).get(name),
+                seesDisks ? statistics.readEncryption(List.of(topic)).get(name) : null,
                 tier,
                 Stream.concat(Stream.ofNullable(tolerance.problem()), tierProblems)
                         .toList(),
@@ -163,14 +165,14 @@ public final class PartitionsTab implements TopicPage.Reader {
                 Slice.of(rows, from, index -> TAB.address(name, Sorting.SORT, sort, Slice.FROM, index)));
     }
 
-    private static Sorting<Row> sorting(String topic, String sort) {
+    private static Sorting<Row> sorting(String topic, String sort, boolean seesDisks) {
         return new Sorting<Row>(sort, value -> TAB.address(topic, Sorting.SORT, value))
                 .id("partition", Row::index)
                 .id("leader", Row::leader)
                 .id(
                         "sync",
                         row -> row.leader() == null ? 0 : row.partition().isr().size())
-                .number("size", row -> row.of(Content::bytesOfReplicas))
+                .number("size", row -> seesDisks ? row.of(Content::bytesOfReplicas) : null)
                 .number("messages", row -> row.of(Content::records))
                 .number("rate", row -> row.of(Content::recordsPerSecond))
                 .number("first", row -> row.of(Content::start))

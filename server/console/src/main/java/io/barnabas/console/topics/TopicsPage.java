@@ -89,7 +89,7 @@ public final class TopicsPage implements Page {
                 .filter(topic -> !PartitionHealth.of(topic, image).isGood())
                 .toList();
         List<TopicImage> listed = query.isTroubledOnly() ? troubled : found;
-        Sorting<TopicImage> by = sorting(query, listed);
+        Sorting<TopicImage> by = sorting(query, listed, user);
         String from = request.parameter(Slice.FROM);
         Slice<TopicRow> rows = rows(image, Slice.of(by.sort(listed), from, query::address));
         return templates.render(
@@ -116,11 +116,11 @@ public final class TopicsPage implements Page {
         return topic.name().startsWith("__") ? "~" + topic.name() : topic.name();
     }
 
-    private Sorting<TopicImage> sorting(Query query, List<TopicImage> topics) {
+    private Sorting<TopicImage> sorting(Query query, List<TopicImage> topics, User user) {
         Sorting<TopicImage> by = new Sorting<>(
                 query.sort().isEmpty() ? "name" : query.sort(),
                 sort -> new Query(query.search(), query.isTroubledOnly(), sort).address(""));
-        Map<String, Long> sizes = by.isBy("size") ? statistics.readAllSizes() : Map.of();
+        Map<String, Long> sizes = by.isBy("size") && user.mayDescribeCluster() ? statistics.readAllSizes() : Map.of();
         Map<String, Long> recent = by.isBy("rate") ? statistics.countRecent(topics) : Map.of();
         Map<String, Long> messages = by.isBy("messages") ? statistics.countAll(topics) : Map.of();
         return by.text("name", TopicsPage::sortName)

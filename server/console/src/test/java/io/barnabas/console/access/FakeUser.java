@@ -39,7 +39,7 @@ public final class FakeUser {
             }
         };
         return new User(
-                new HttpLogins.Login(new KafkaPrincipal("User", name), expired),
+                new HttpLogins.Login(new KafkaPrincipal("User", name), expired, false),
                 InetAddress.getLoopbackAddress(),
                 new User.Origin("PLAINTEXT", SecurityProtocol.PLAINTEXT, new PooledAuthorizer(authorizer, null)));
     }

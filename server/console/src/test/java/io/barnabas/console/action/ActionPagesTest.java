@@ -61,8 +61,8 @@ class ActionPagesTest {
     private final List<String> audited = new ArrayList<>();
     private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates(), new Auditor() {
         @Override
-        public void onConsoleAction(AuthorizableRequest by, Subject subject, String action, boolean isComplete) {
-            audited.add(by.principal() + " " + subject.operation() + " " + subject.resource() + " " + isComplete);
+        public void onConsoleAction(AuthorizableRequest by, Subject subject, String action, Outcome outcome) {
+            audited.add(by.principal() + " " + subject.operation() + " " + subject.resource() + " " + outcome);
         }
     });
     /** The requests that changed something. */
@@ -232,7 +232,7 @@ class ActionPagesTest {
         response = Errors.UNKNOWN_MEMBER_ID;
         confirm(preview);
 
-        assertEquals(List.of("User:alice CreateTopics new true", "User:alice OffsetCommit billing false"), audited);
+        assertEquals(List.of("User:alice CreateTopics new OK", "User:alice OffsetCommit billing UNKNOWN"), audited);
     }
 
     @Test

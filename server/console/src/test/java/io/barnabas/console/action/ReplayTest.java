@@ -57,8 +57,8 @@ class ReplayTest {
     private final List<String> audited = new ArrayList<>();
     private final ActionPages pages = new ActionPages(cluster.time, 1, new Templates(), new Auditor() {
         @Override
-        public void onConsoleAction(AuthorizableRequest user, Subject subject, String action, boolean isComplete) {
-            audited.add(isComplete + " " + action);
+        public void onConsoleAction(AuthorizableRequest user, Subject subject, String action, Outcome outcome) {
+            audited.add(outcome + " " + action);
         }
     });
     private final Page replay = pages.previews(
@@ -271,7 +271,7 @@ class ReplayTest {
 
         // Then
         assertShows(result, "Sent 1 of 4 messages");
-        assertTrue(audited.get(0).startsWith("false Send 4 messages of dead to topic orders. Sent 1 of 4"));
+        assertTrue(audited.get(0).startsWith("UNKNOWN Send 4 messages of dead to topic orders. Sent 1 of 4"));
         assertEquals(expected, String.join(" ", produced));
     }
 

@@ -76,7 +76,7 @@ class SecurityActionsTest {
     private final List<String> audited = new ArrayList<>();
     private final ActionPages pages = new ActionPages(Time.SYSTEM, 1, new Templates(), new Auditor() {
         @Override
-        public void onConsoleAction(AuthorizableRequest user, Subject subject, String action, boolean isComplete) {
+        public void onConsoleAction(AuthorizableRequest user, Subject subject, String action, Outcome outcome) {
             audited.add(user.principal() + " " + subject.operation() + " " + subject.resource() + ": " + action);
         }
     });

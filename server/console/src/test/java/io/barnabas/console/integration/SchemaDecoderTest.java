@@ -83,12 +83,13 @@ class SchemaDecoderTest {
         settings.put("confluent.schema.registry.ssl.enabled.protocols", "TLSv1.3");
         try {
             // When
-            Decoded decoded = SchemaDecoder.of(KafkaConfig.of(settings), time).decode("s", NO_HEADER, WITH_SCHEMA);
+            Decoded decoded = SchemaDecoder.of(KafkaConfig.of(settings), topic -> true, time)
+                    .decode("s", NO_HEADER, WITH_SCHEMA);
 
             // Then
             assertEquals(new Decoded(SchemaId.of(258), "-4", null), decoded);
             settings.put("confluent.ssl.enabled.protocols", "TLSv1.3");
-            assertNull(SchemaDecoder.of(KafkaConfig.of(settings), time)
+            assertNull(SchemaDecoder.of(KafkaConfig.of(settings), topic -> true, time)
                     .decode("s", NO_HEADER, WITH_SCHEMA)
                     .json());
         } finally {

@@ -47,7 +47,7 @@ class LayoutTest {
     private Response error(String accepted) {
         var request = new Request(
                 "GET", "/topic", Map.of(), Map.of("Accept", accepted)::get, InetAddress.getLoopbackAddress(), null);
-        return new ErrorPages((any, user) -> Response.text(404, "There is no topic <b>."), 1, templates)
-                .show(request, FakeUser.without("alice", Set.of()));
+        return new ErrorPages(1, templates)
+                .inLayout(Response.text(404, "There is no topic <b>."), request, FakeUser.without("alice", Set.of()));
     }
 }
