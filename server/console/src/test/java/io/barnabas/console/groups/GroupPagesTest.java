@@ -164,10 +164,10 @@ class GroupPagesTest {
     }
 
     @Test
-    void shouldShowOnlyTheStateOfHiddenGroups() {
+    void shouldNeitherListNorCountHiddenGroups() {
         denied.add("DESCRIBE GROUP billing");
         String page = Html.visible(groups.show(Html.request("search", "billing"), user));
-        assertTrue(page.endsWith("State Type billing Stable classic"), page);
+        assertTrue(page.endsWith("All 0 No group was found."), page);
         assertEquals(403, group.show(Html.request("name", "billing"), user).status());
     }
 
