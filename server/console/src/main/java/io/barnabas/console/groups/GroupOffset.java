@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * The committed offset and the lag of a consumer group in a partition.
  *
  * @param committed the offset of the next message that it will read, or the start offset of a share group; {@link #UNKNOWN} without one
- * @param lag the messages after that; {@link #UNKNOWN} if the leader of the partition has not answered, or the group has no
+ * @param lag the messages after that which still exist; {@link #UNKNOWN} if the leader of the partition has not answered, or the group has no
  *     commit in a partition with messages
  * @param isShared whether it is a share group. Its lag comes from its coordinator, and leaves out the messages that are done
  * @param uncounted the messages of a partition without a commit, or {@link #UNKNOWN}. They are no lag, because only the consumer knows
@@ -57,7 +57,10 @@ public record GroupOffset(TopicPartition partition, long committed, long lag, bo
         Map<TopicPartition, Long> ends =
                 find.apply(partitions(groups, offset -> !offset.isShared()), PartitionOffsets.LATEST);
         Map<TopicPartition, Long> starts = find.apply(
-                partitions(groups, offset -> offset.hasNoCommit() && ends.containsKey(offset.partition())),
+                partitions(
+                        groups,
+                        offset -> !offset.isShared()
+                                && offset.committed() < ends.getOrDefault(offset.partition(), UNKNOWN)),
                 PartitionOffsets.EARLIEST);
         return offsets -> offsets.stream()
                 .map(offset -> offset.withLag(starts.get(offset.partition()), ends.get(offset.partition())))
@@ -80,7 +83,8 @@ public record GroupOffset(TopicPartition partition, long committed, long lag, bo
             long stored = startOffset == null || endOffset == null ? UNKNOWN : Math.max(0, endOffset - startOffset);
             return new GroupOffset(partition, UNKNOWN, stored == 0 ? 0 : UNKNOWN, false, stored);
         }
+        long next = startOffset == null ? committed : Math.max(committed, startOffset);
         // The end is read after the commit, but a new leader may not know it yet.
-        return new GroupOffset(partition, committed, endOffset == null ? UNKNOWN : Math.max(0, endOffset - committed));
+        return new GroupOffset(partition, committed, endOffset == null ? UNKNOWN : Math.max(0, endOffset - next));
     }
 }

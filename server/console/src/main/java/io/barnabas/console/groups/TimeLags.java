@@ -9,23 +9,28 @@ import io.barnabas.common.message.FetchRequestData.FetchTopic;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.record.RecordCursor;
+import io.barnabas.common.record.TimestampType;
+import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the lag of groups as a time: the age of the first batch with messages that a group has not read. It reads only
- * transaction markers and the headers of batches, so nothing is decompressed. An object has the budget of one page, and
- * is used once.
+ * Measures the lag of groups as a time: the age of the first message that a group has not read. An object has the
+ * budget of one page, and is used once.
  */
 final class TimeLags {
     static final int MAX_FETCHES = 500;
@@ -51,10 +56,10 @@ final class TimeLags {
     /**
      * The result of a fetch.
      *
-     * @param timestamp the timestamp of its first batch with messages; null if it has none
+     * @param first a copy of its first batch with messages; null if it has none
      * @param next the offset after the batches that were skipped
      */
-    private record Part(Long timestamp, long next, int bytes) {}
+    private record Part(RecordBatch first, long next, int bytes) {}
 
     TimeLags(BrokerClient brokers, MetadataImage metadata, Time time) {
         this.brokers = brokers;
@@ -77,13 +82,9 @@ final class TimeLags {
         for (GroupOffset offset : behind) {
             Long start = starts.get(offset.partition());
             if (start != null) {
+                long from = Math.max(start, offset.committed());
                 // No entry is made for null.
-                lagsMs.computeIfAbsent(
-                        offset,
-                        unknown -> ageMs(
-                                offset.partition(),
-                                Math.max(start, offset.committed()),
-                                offset.committed() + offset.lag()));
+                lagsMs.computeIfAbsent(offset, unknown -> ageMs(offset.partition(), from, from + offset.lag()));
             }
         }
         return lagsMs;
@@ -117,10 +118,14 @@ final class TimeLags {
             Part part = fetch(tp, position, isolation);
             if (part == null) {
                 return null;
-            } else if (part.timestamp() != null) {
-                return part.timestamp() == RecordBatch.NO_TIMESTAMP
-                        ? null
-                        : Math.max(0, time.milliseconds() - part.timestamp());
+            } else if (part.first() != null) {
+                OptionalLong timestamp = timestamp(part.first(), position);
+                if (timestamp.isPresent()) {
+                    return timestamp.getAsLong() == RecordBatch.NO_TIMESTAMP
+                            ? null
+                            : Math.max(0, time.milliseconds() - timestamp.getAsLong());
+                }
+                position = part.first().nextOffset();
             } else if (part.next() > position) {
                 position = part.next();
             } else if (isolation == READ_COMMITTED) {
@@ -135,9 +140,38 @@ final class TimeLags {
         return 0L;
     }
 
+    /**
+     * The timestamp of a batch's first message at or after an offset, or {@link RecordBatch#NO_TIMESTAMP} if it is not
+     * known. Empty if compaction has removed those messages. It decompresses only if the header does not tell.
+     */
+    private OptionalLong timestamp(RecordBatch batch, long offset) {
+        if (batch.magic() < RecordBatch.MAGIC_VALUE_V2 || batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
+            return OptionalLong.of(batch.maxTimestamp());
+        } else if (offset <= batch.baseOffset() && !batch.hasDeleteHorizonMs()) {
+            return OptionalLong.of(batch.baseTimestamp());
+        }
+        try (RecordCursor cursor = batch.cursor(BufferSupplier.NO_CACHING)) {
+            while (cursor.next()) {
+                if (batch.baseOffset() + cursor.offsetDelta() >= offset) {
+                    return OptionalLong.of(batch.baseTimestamp() + cursor.timestampDelta());
+                } else if (isLate()) {
+                    return OptionalLong.of(RecordBatch.NO_TIMESTAMP);
+                }
+            }
+            return OptionalLong.empty();
+        } catch (InvalidRecordException e) {
+            // One damaged batch must not take the page of all groups down.
+            return OptionalLong.of(RecordBatch.NO_TIMESTAMP);
+        }
+    }
+
+    private boolean isLate() {
+        return time.nanoseconds() - startNs >= MAX_NS;
+    }
+
     /** Null if the budget is spent, or the leader does not answer. */
     private Part fetch(TopicPartition tp, long position, byte isolation) {
-        if (++fetches > MAX_FETCHES || bytes >= MAX_BYTES || time.nanoseconds() - startNs >= MAX_NS) {
+        if (++fetches > MAX_FETCHES || bytes >= MAX_BYTES || isLate()) {
             return null;
         }
         FetchRequestData request = new FetchRequestData()
@@ -168,7 +202,11 @@ final class TimeLags {
         long next = position;
         for (RecordBatch batch : records.batches()) {
             if (committed.accepts(batch) && batch.count() != 0) {
-                return new Part(batch.maxTimestamp(), next, records.sizeInBytes());
+                // The response's buffer is released after this call, and the network thread must not decompress.
+                ByteBuffer copy = ByteBuffer.allocate(batch.sizeInBytes())
+                        .put(batch.buffer())
+                        .flip();
+                return new Part(new RecordBatch(copy, 0), next, records.sizeInBytes());
             }
             next = batch.nextOffset();
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.server.link.PartitionOffsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +19,11 @@ class GroupLagTest {
     private static final TopicPartition SILENT = new TopicPartition("orders", 2);
 
     private RuntimeException failure;
-    private final GroupLag lag =
-            new GroupLag(this::groups, (partitions, time) -> Map.of(READ, 90L, BEHIND, 150L), Time.SYSTEM);
+    private final GroupLag lag = new GroupLag(
+            this::groups,
+            (partitions, time) ->
+                    time == PartitionOffsets.LATEST ? Map.of(READ, 90L, BEHIND, 150L) : Map.of(BEHIND, 0L),
+            Time.SYSTEM);
 
     private List<ConsumerGroup> groups() {
         if (failure != null) {

@@ -61,7 +61,7 @@ class GroupPagesTest {
     void write() {
         cluster.time.pass(42, TimeUnit.SECONDS);
         cluster.logs.put(READ, new long[] {0, 100});
-        cluster.logs.put(BEHIND, new long[] {1_500, 3_500});
+        cluster.logs.put(BEHIND, new long[] {1_500, 4_000});
         cluster.logs.put(SECRET, new long[] {0, 1_000_000});
     }
 
@@ -193,7 +193,7 @@ class GroupPagesTest {
         assertTrue(page.contains("gone 0 5 deleted"), page);
         assertTrue(page.contains("orders 0 0 0 s 100 100 &lt;script&gt;"), page);
         assertTrue(
-                page.contains("orders 1 2,500 42 s 1,000 3,500 500 messages deleted before the group read them"), page);
+                page.contains("orders 1 2,500 42 s 1,000 4,000 500 messages deleted before the group read them"), page);
         assertFalse(page.contains("salaries"), page);
         String html = Html.of(group.show(Html.request("name", "billing"), user));
         assertTrue(html.contains("/topic?name=orders") && !html.contains("/topic?name=gone"), html);
@@ -238,7 +238,7 @@ class GroupPagesTest {
     void shouldShowALowerLimitIfAPartitionHasNoCommit() {
         DescribedGroupMember member =
                 new DescribedGroupMember().setClientId("till").setMemberAssignment(ASSIGNMENT);
-        cluster.group("stuck", 0, Map.of(BEHIND, 3_000L), member)
+        cluster.group("stuck", 0, Map.of(BEHIND, 3_500L), member)
                 .group("new", 0, Map.of(), member)
                 .group("crashed", 0, Map.of(READ, 100L));
 
@@ -252,7 +252,7 @@ class GroupPagesTest {
                 "Lag at least 500 messages",
                 "till no commit yet",
                 "up to 100 messages unread");
-        assertShows(group.show(Html.request("name", "new"), user), "no commit yet in 2 partitions with 2,100 messages");
+        assertShows(group.show(Html.request("name", "new"), user), "no commit yet in 2 partitions with 2,600 messages");
     }
 
     @Test

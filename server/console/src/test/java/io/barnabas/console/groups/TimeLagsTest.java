@@ -12,6 +12,7 @@ import io.barnabas.common.message.FetchResponseData.FetchableTopicResponse;
 import io.barnabas.common.message.FetchResponseData.PartitionData;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.ControlRecordType;
 import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.MemoryRecords;
@@ -207,5 +208,30 @@ class TimeLagsTest {
         message(100, 900);
         fetchMs = 400;
         assertEquals(3, cluster.groups.timeLagsMs(List.of(offsets(100))).size());
+    }
+
+    @Test
+    void shouldUseTheTimestampOfTheMessageAndNotTheNewestOfItsBatch() {
+        append(new RecordBatchBuilder(Compression.of(CompressionType.GZIP))
+                .append(NOW - 900, null, new byte[1])
+                .append(NOW - 700, null, new byte[1])
+                .append(NOW - 200, null, new byte[1])
+                .build());
+
+        assertEquals(List.of(900L, 700L, 200L), List.of(lagMs(0), lagMs(1), lagMs(2)));
+    }
+
+    @Test
+    void shouldNotCountDeletedMessagesAsLag() {
+        bounds[0] = 300;
+        bounds[1] = 300;
+        List<GroupOffset> offsets = List.of(new GroupOffset(ORDERS, 0, GroupOffset.UNKNOWN));
+
+        assertEquals(
+                0,
+                GroupOffset.measure(List.of(offsets), cluster.offsets::find)
+                        .apply(offsets)
+                        .get(0)
+                        .lag());
     }
 }
