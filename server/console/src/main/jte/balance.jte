@@ -36,8 +36,13 @@
         <pre><code>${page.command("--pause")}</code></pre>
       @endif
       @for(int broker : status.drained())
+        !{int replicas = page.replicas().get(broker);}
         <p>
-          Broker ${broker} is marked as drained. Stop it only when the page <a href="/brokers">Brokers</a> shows that it has no replicas.
+          @if(replicas == 0)
+            <mark class="good">Drained</mark> Broker ${broker} has no replicas left. It can be stopped now.
+          @else
+            <mark>Draining</mark> Broker ${broker} still has ${Format.count(replicas, "replica")}. Do not remove it yet.
+          @endif
           @if(page.actions())<a href="/actions/undrain?broker=${broker}">Undrain broker ${broker}</a>@endif
         </p>
       @endfor

@@ -28,7 +28,7 @@
         <tr id="broker-${broker.id()}">
           <td class="short" rowspan="${broker.problems().isEmpty() ? 1 : 2}">
             <strong>${broker.id()}</strong> @if(!broker.role().isEmpty())<mark class="neutral">${broker.role()}</mark>@endif
-            @if(page.balancer().drained().contains(broker.id()))<mark>drained</mark>@endif
+            @if(page.balancer().drained().contains(broker.id()))<mark class="${broker.load().replicas() == 0 ? "good" : null}">${broker.load().replicas() == 0 ? "drained" : "draining"}</mark>@endif
             @if(page.balancer().demoted().contains(broker.id()))<mark>demoted</mark>@endif
             @if(!broker.isRunning())
               <mark class="bad">not running</mark>

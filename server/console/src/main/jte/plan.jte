@@ -6,41 +6,40 @@
 @param Balance page
 !{var plan = page.plan();}
 <h2>Brokers</h2>
-<table class="bars">
+<table class="bars wide">
   <thead><tr>
     <th>Broker</th><th class="legend"><span class="now">now</span> <span class="after">after the plan</span> <span>mean</span></th>
     <th class="number">Now</th><th class="number">After</th>
     <th class="number">Replicas</th><th class="number">Preferred leaders</th><th class="number">Writes to them</th>
-    @if(page.actions())<th><span class="unseen">Actions</span></th>@endif
   </tr></thead>
   <tbody>
   @for(var broker : plan.brokers())
     <tr>
       <td>
         <strong>${broker.brokerId()}</strong> @if(broker.rack() != null)<small>rack ${broker.rack()}</small>@endif
-        @if(plan.drained().contains(broker.brokerId()))<mark>drained</mark>@endif
+        @if(plan.drained().contains(broker.brokerId()))<mark class="neutral">${page.replicas().getOrDefault(broker.brokerId(), 0) == 0 ? "drained" : "draining"}</mark>@endif
         @if(plan.demoted().contains(broker.brokerId()))<mark>demoted</mark>@endif
         @if(!broker.state().equals("up"))<mark class="${broker.state().equals("down") ? "bad" : ""}">${broker.state()}</mark>@endif
+        @if(page.actions())
+          <div>
+            @if(!plan.drained().contains(broker.brokerId()) || broker.now().replicas() > 0)
+              <a href="/actions/drain?broker=${broker.brokerId()}" aria-label="Drain broker ${broker.brokerId()}">Drain</a>
+            @endif
+            @template.demote(broker = broker.brokerId(), demoted = plan.demoted().contains(broker.brokerId()))
+          </div>
+        @endif
       </td>
       @template.bars(bars = Bars.of(broker, plan.brokers(), plan.drained()), withMean = !plan.drained().contains(broker.brokerId()))
       <td class="number">${Format.count(broker.now().replicas())} &rarr; ${Format.count(broker.after().replicas())}</td>
       <td class="number">${Format.count(broker.now().leaders())} &rarr; ${Format.count(broker.after().leaders())}</td>
       <td class="number">${Format.bytes(broker.now().writeRate())}/s &rarr; ${Format.bytes(broker.after().writeRate())}/s</td>
-      @if(page.actions())
-        <td class="actions">
-          @if(!plan.drained().contains(broker.brokerId()) || broker.now().replicas() > 0)
-            <a href="/actions/drain?broker=${broker.brokerId()}" aria-label="Drain broker ${broker.brokerId()}">Drain</a>
-          @endif
-          @template.demote(broker = broker.brokerId(), demoted = plan.demoted().contains(broker.brokerId()))
-        </td>
-      @endif
     </tr>
   @endfor
   </tbody>
 </table>
 
 <h2>Disks</h2>
-<table class="bars">
+<table class="bars wide">
   <thead><tr>
     <th>Log directory</th><th class="legend"><span class="now">now</span> <span class="after">after the plan</span> <span>mean of the broker</span></th>
     <th class="number">Now</th><th class="number">After</th><th>Volume</th>

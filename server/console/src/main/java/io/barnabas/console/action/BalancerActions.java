@@ -48,7 +48,7 @@ final class BalancerActions {
         DescribeBalancerResponseData plan = dryRun(change, user);
         List<String> notes = new ArrayList<>(List.of(
                 "Broker " + broker + " gives its replicas to the others, and gets no new ones until it is undrained."
-                        + " Do not stop it before the page Brokers shows that it has no replicas."));
+                        + " Do not stop it before the page Balance says that it has no replicas left."));
         long arriving = plan.running().stream()
                 .filter(move -> copiesTo(move).anyMatch(i -> move.to().get(i) == broker))
                 .count();

@@ -4,6 +4,7 @@ import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.BalancerClient;
+import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
@@ -13,6 +14,7 @@ import io.barnabas.console.page.Slice;
 import io.barnabas.console.page.Templates;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
+import io.barnabas.metadata.MetadataImage;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
  */
 public final class BalancePage implements Page {
     private final BalancerClient balancer;
+    private final Supplier<MetadataImage> metadata;
     private final Supplier<Commands> commands;
     private final boolean actions;
     private final int brokerId;
@@ -37,6 +40,7 @@ public final class BalancePage implements Page {
      * @param plan null if the balancer was not asked for one
      * @param running the first running moves that the user may see. The lists of the responses have all topics
      * @param planned the same for the planned moves
+     * @param replicas the number of replicas that each drained broker still has
      * @param actions whether the page has buttons instead of commands
      */
     public record Balance(
@@ -44,6 +48,7 @@ public final class BalancePage implements Page {
             DescribeBalancerResponseData plan,
             List<BalancerMove> running,
             List<BalancerMove> planned,
+            Map<Integer, Integer> replicas,
             Commands commands,
             boolean actions) {
         /** The command of the balancer with these arguments. */
@@ -54,8 +59,14 @@ public final class BalancePage implements Page {
 
     /** @param actions whether this broker allows actions */
     public BalancePage(
-            BalancerClient balancer, Supplier<Commands> commands, boolean actions, int brokerId, Templates templates) {
+            BalancerClient balancer,
+            Supplier<MetadataImage> metadata,
+            Supplier<Commands> commands,
+            boolean actions,
+            int brokerId,
+            Templates templates) {
         this.balancer = balancer;
+        this.metadata = metadata;
         this.commands = commands;
         this.actions = actions;
         this.brokerId = brokerId;
@@ -90,6 +101,7 @@ public final class BalancePage implements Page {
                         plan,
                         visible(stalledFirst, user),
                         plan == null ? List.of() : visible(plan.planned().stream(), user),
+                        replicas(status.drained()),
                         commands.get(),
                         actions && user.isAdministrator()));
         // The browser sends the task that it shows. After a task, its plan would offer moves that have been made.
@@ -98,6 +110,17 @@ public final class BalancePage implements Page {
             headers.put("HX-Trigger", "task-changed");
         }
         return page.withHeaders(headers);
+    }
+
+    /** Counts in the metadata, because a plan counts running moves as finished. */
+    private Map<Integer, Integer> replicas(List<Integer> brokers) {
+        Map<Integer, PartitionSurvey.Load> loads = brokers.isEmpty()
+                ? Map.of()
+                : PartitionSurvey.of(metadata.get()).loads();
+        Map<Integer, Integer> replicas = new HashMap<>();
+        brokers.forEach(
+                id -> replicas.put(id, loads.containsKey(id) ? loads.get(id).replicas() : 0));
+        return replicas;
     }
 
     private static List<BalancerMove> visible(Stream<BalancerMove> moves, User user) {

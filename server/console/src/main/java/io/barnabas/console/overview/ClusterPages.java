@@ -59,6 +59,7 @@ public final class ClusterPages implements AutoCloseable {
                 Section.BALANCE.path(),
                         new BalancePage(
                                 balancer,
+                                broker.broker().metadataCache()::image,
                                 commands,
                                 broker.config().get(BarnabasConfigs.HTTP_ACTIONS),
                                 broker.brokerId(),

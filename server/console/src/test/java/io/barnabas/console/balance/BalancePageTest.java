@@ -178,6 +178,16 @@ class BalancePageTest {
     }
 
     @Test
+    void shouldSayWhenADrainHasEnded() {
+        status.setDrained(List.of(2));
+        cluster.topic("orders", List.of(1, 2));
+        assertHas(Html.visible(show()), "Broker 2 still has 1 replica. Do not remove it yet.");
+
+        cluster.topic("orders", List.of(1));
+        assertHas(Html.visible(show()), "Broker 2 has no replicas left.");
+    }
+
+    @Test
     void shouldOfferActionsOnlyIfTheyAreEnabled() {
         // Given
         status.setDrained(List.of(2))
@@ -280,7 +290,13 @@ class BalancePageTest {
     }
 
     private Response show(String... parameters) {
-        return new BalancePage(balancer, () -> new Commands("b:9092", false), actions, 1, new Templates())
+        return new BalancePage(
+                        balancer,
+                        cluster.metadata::image,
+                        () -> new Commands("b:9092", false),
+                        actions,
+                        1,
+                        new Templates())
                 .show(Html.request(parameters), FakeUser.without("alice", Set.of("DESCRIBE TOPIC secret")));
     }
 

@@ -179,7 +179,7 @@ class ConsoleBrowserIT {
 
         // Then
         awaitEndOfTask(12, 0);
-        browser.awaitText("Broker 2 is marked as drained.");
+        browser.awaitText("Broker 2 has no replicas left. It can be stopped now.");
         browser.awaitText("The balancer plans no moves.");
         browser.screenshot("balance-drained");
     }
