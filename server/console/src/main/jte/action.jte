@@ -44,8 +44,10 @@
     </form>
   @elseif(page.next() != null)
     <%-- The browser cannot come back to this page, and only its links continue without duplicates. --%>
-    <p><a class="button primary" href="${page.next()}" target="${page.links().isEmpty() ? null : "_blank"}" autofocus>Show the result</a></p>
+    <p><a class="button primary" id="result" href="${page.next()}" target="${page.links().isEmpty() ? null : "_blank"}" autofocus>Show the result</a></p>
   @else
     <p><a class="button" href="/" id="back">Back</a></p>
   @endif
+  <%-- Tells the script that this page may have answered a POST. --%>
+  <span id="action-step" hidden></span>
 `)

@@ -7,42 +7,41 @@
 !{boolean share = page.type().equals("share");}
 !{boolean hasTargets = page.type().equals("consumer");}
 @template.layout(frame = frame, content = @`
-  <div class="title">
-    <h1>${share ? "Share" : "Consumer"} group ${page.id()}</h1>
-    @if(!page.resetTopics().isEmpty())
-      <details class="form">
-        <summary>Reset offsets</summary>
-        <form action="/actions/offsets">
-          <input type="hidden" name="group" value="${page.id()}">
-          <label>Topic <input name="topic" list="topics" placeholder="all"></label>
-          <datalist id="topics">
-            @for(var topic : page.resetTopics())
-              <option value="${topic}"></option>
-            @endfor
-          </datalist>
-          <label>Partition <input name="partition" type="number" min="0" placeholder="all"></label>
-          <label class="long">Continue with
-            <select name="to">
-              <option value="earliest">the oldest messages</option>
-              <option value="latest">new messages only</option>
-              <option value="time">the messages since the time</option>
-              <option value="offset">the offset</option>
-            </select>
-          </label>
-          <label class="long"><span class="utc">Time (UTC)</span> <input name="time" type="datetime-local" step="1"></label>
-          <label>Offset <input name="offset" type="number" min="0"></label>
-          <button>Preview</button>
-        </form>
-      </details>
-    @endif
-    @if(page.canBeDeleted())
-      <form action="/actions/delete-group">
-        <input type="hidden" name="group" value="${page.id()}">
-        <button class="destructive" aria-label="Delete the group">Delete</button>
-      </form>
-    @endif
-  </div>
   <section id="live" hx-get="${page.address()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+    <div class="title">
+      <h1>${share ? "Share" : "Consumer"} group ${page.id()}</h1>
+      @if(!page.resetTopics().isEmpty())
+        <details class="form" id="reset" hx-preserve>
+          <summary>Reset offsets</summary>
+          <form action="/actions/offsets">
+            <input type="hidden" name="group" value="${page.id()}">
+            <label>Topic <input name="topic" list="topics" placeholder="all"></label>
+            <datalist id="topics">
+              @for(var topic : page.resetTopics())
+                <option value="${topic}"></option>
+              @endfor
+            </datalist>
+            <label>Partition <input name="partition" type="number" min="0" placeholder="all"></label>
+            <label class="long">Continue with
+              <select name="to">
+                <option value="">the time or offset that I enter</option>
+                <option value="earliest">the oldest messages</option>
+                <option value="latest">new messages only</option>
+              </select>
+            </label>
+            <label class="long"><span class="utc">Time (UTC)</span> <input name="time" type="datetime-local" step="1"></label>
+            <label>Offset <input name="offset" type="number" min="0"></label>
+            <button>Preview</button>
+          </form>
+        </details>
+      @endif
+      @if(page.canBeDeleted())
+        <form action="/actions/delete-group">
+          <input type="hidden" name="group" value="${page.id()}">
+          <button class="destructive" aria-label="Delete the group">Delete</button>
+        </form>
+      @endif
+    </div>
     @if(!page.explanation().isEmpty())
       <p>${page.explanation()}</p>
     @endif

@@ -17,7 +17,7 @@
         @endfor
       </select>
     </label>
-    <label>Limit per broker <input name="limit" value="${request.parameter("limit")}" placeholder="10 MB" required></label>
+    <label>Limit per broker <input name="limit" value="${request.parameter("limit")}" placeholder="10 MB/s" required></label>
     <button>Preview</button>
     <small class="hint">Enter a user, a client id, or both. Only new connections are limited by IP address. <code>*</code> sets the default for each one without a quota of its own.</small>
   </form>

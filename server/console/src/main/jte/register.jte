@@ -38,4 +38,6 @@
       <a class="button" href="${page.latest() == null ? "/schemas" : SubjectPage.address(page.subject(), "")}">Cancel</a>
     </form>
   @endif
+  <%-- Tells the script that this page may have answered a POST. --%>
+  <span id="action-step" hidden></span>
 `)

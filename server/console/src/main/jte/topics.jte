@@ -21,7 +21,7 @@
           <label>Name <input name="name" required maxlength="249" pattern="[a-zA-Z0-9._\-]+"></label>
           <label>Partitions <input name="partitions" type="number" min="1" placeholder="default of the brokers"></label>
           <label>Replication factor <input name="replicas" type="number" min="1" placeholder="default of the brokers"></label>
-          <label class="wide">Settings, one on each line <textarea name="settings" rows="3" placeholder="retention.ms=86400000"></textarea></label>
+          <label class="wide">Settings, one on each line <textarea name="settings" rows="3" placeholder="retention.ms=7 days"></textarea></label>
           <button>Preview</button>
         </form>
       </details>

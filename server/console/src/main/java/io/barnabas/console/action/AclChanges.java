@@ -21,6 +21,8 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
+import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicNames;
 import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.security.KafkaPrincipal;
@@ -36,27 +38,38 @@ import java.util.stream.Collectors;
 /** Creates and deletes ACLs. */
 final class AclChanges {
     private static final int MAX_VERSION = 3;
-    private static final Pattern WITH_TYPE = Pattern.compile("[A-Za-z]+:.*");
+    private static final Pattern WITH_TYPE = Pattern.compile("[A-Za-z]+:.+");
     private static final Pattern IP_ADDRESS = Pattern.compile("[0-9]+(\\.[0-9]+){3}|.*:.*");
 
     private final BrokerClient brokers;
     private final int brokerId;
     private final PooledAuthorizer authorizer;
     private final Supplier<BrokerIdentity> identity;
+    private final UserNames users;
+    private final AclEffect effect;
 
-    AclChanges(BrokerClient brokers, int brokerId, PooledAuthorizer authorizer, Supplier<BrokerIdentity> identity) {
+    AclChanges(
+            BrokerClient brokers,
+            int brokerId,
+            Supplier<MetadataImage> metadata,
+            PooledAuthorizer authorizer,
+            Supplier<BrokerIdentity> identity) {
         this.brokers = brokers;
         this.brokerId = brokerId;
         this.authorizer = authorizer;
         this.identity = identity;
+        this.users = new UserNames(brokers, brokerId);
+        this.effect = new AclEffect(users, metadata);
     }
 
     /** The presets give the permissions of {@code kafka-acls.sh --producer} and {@code --consumer}. */
     ActionPlan planCreation(Request request, User user) {
         Checks.clusterPermission(user, ApiKeys.CREATE_ACLS, AclOperation.ALTER);
         String name = required(request, "principal");
-        String principal = WITH_TYPE.matcher(name).matches() ? name : KafkaPrincipal.USER_TYPE + ":" + name;
-        String host = host(request.parameter("host").strip());
+        String principal = WITH_TYPE.matcher(name).matches() && !UserNames.hasPrefix(name)
+                ? name
+                : KafkaPrincipal.USER_TYPE + ":" + users.name(request.parameter("principal"), user);
+        String host = host(UserNames.trim(request.parameter("host")));
         String preset = request.parameter("add");
         if (!preset.equals("producer") && !preset.equals("consumer")) {
             AclBinding acl = single(request, principal, host);
@@ -69,7 +82,7 @@ final class AclChanges {
             allowed.put(pattern(ResourceType.GROUP, required(request, "group")), List.of(AclOperation.READ));
         } else {
             allowed.put(topic, List.of(AclOperation.WRITE, AclOperation.DESCRIBE, AclOperation.CREATE));
-            String id = request.parameter("transactional-id").strip();
+            String id = UserNames.trim(request.parameter("transactional-id"));
             if (!id.isEmpty()) {
                 allowed.put(
                         pattern(ResourceType.TRANSACTIONAL_ID, id), List.of(AclOperation.WRITE, AclOperation.DESCRIBE));
@@ -96,13 +109,26 @@ final class AclChanges {
                             .map(AclOperation::title)
                             .collect(Collectors.joining(", ")) + ".");
         }
-        return new AclBinding(
-                pattern(type, type == ResourceType.CLUSTER ? ResourceType.CLUSTER_NAME : required(request, "name")),
-                entry);
+        return new AclBinding(pattern(type, resource(type, request)), entry);
+    }
+
+    private static String resource(ResourceType type, Request request) {
+        if (type == ResourceType.CLUSTER) {
+            if (!List.of("", ResourceType.CLUSTER_NAME).contains(UserNames.trim(request.parameter("name")))) {
+                throw new ActionException(
+                        "An ACL on the cluster has no name. Remove the name, or choose another resource.");
+            }
+            return ResourceType.CLUSTER_NAME;
+        }
+        String name = required(request, "name");
+        // Brokers compare a User resource with the whole principal that owns a delegation token.
+        return type == ResourceType.USER && !name.equals(ResourcePattern.WILDCARD) && !name.contains(":")
+                ? KafkaPrincipal.USER_TYPE + ":" + name
+                : name;
     }
 
     private static String required(Request request, String field) {
-        String value = request.parameter(field).strip();
+        String value = UserNames.trim(request.parameter(field));
         if (value.isEmpty()) {
             throw new ActionException("Enter a " + field + ".");
         }
@@ -118,9 +144,12 @@ final class AclChanges {
         if (asterisk >= 0 && asterisk < name.length() - 1) {
             throw new ActionException("A * can only stand at the end of a name, as in shop.*");
         }
-        return asterisk > 0
-                ? new ResourcePattern(type, name.substring(0, asterisk), PatternType.PREFIXED)
-                : ResourcePattern.literal(type, name);
+        String start = asterisk > 0 ? name.substring(0, asterisk) : name;
+        if (type == ResourceType.TOPIC && asterisk != 0 && TopicNames.whyInvalid(start) != null) {
+            throw new ActionException(
+                    "No topic can match " + name + ". Enter one name, a prefix such as shop.*, or * for all topics.");
+        }
+        return new ResourcePattern(type, start, asterisk > 0 ? PatternType.PREFIXED : PatternType.LITERAL);
     }
 
     /** Normalizes a host to Java's form of an address, because brokers compare it as text. */
@@ -171,7 +200,8 @@ final class AclChanges {
         AclBinding first = changed.get(0);
         AccessControlEntry entry = first.entry();
         boolean givesAccess = (api == ApiKeys.CREATE_ACLS) == (entry.permissionType() == AclPermissionType.ALLOW);
-        List<String> notes = new ArrayList<>();
+        List<String> notes =
+                new ArrayList<>(api == ApiKeys.CREATE_ACLS ? effect.doubts(changed, present, known, user) : List.of());
         notes.add(
                 givesAccess
                         ? "The change applies at once. Access needs an ACL that allows it, and none that denies it."
@@ -270,7 +300,7 @@ final class AclChanges {
     }
 
     /** Such as {@code Allow User:alice Read on Topic orders}. */
-    private static String describe(AclBinding acl) {
+    static String describe(AclBinding acl) {
         AccessControlEntry entry = acl.entry();
         return entry.permissionType().title() + " " + entry.principal() + from(entry.host()) + " "
                 + entry.operation().title() + " on " + describe(acl.pattern());

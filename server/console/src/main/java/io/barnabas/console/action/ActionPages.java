@@ -7,6 +7,7 @@ import io.barnabas.console.cluster.BalancerClient;
 import io.barnabas.console.cluster.ReplicaSizes;
 import io.barnabas.console.cluster.TopicSettings;
 import io.barnabas.console.groups.ClusterGroups;
+import io.barnabas.console.groups.GroupTable;
 import io.barnabas.console.integration.JsonSource;
 import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.messages.MessageSearch;
@@ -80,14 +81,15 @@ public final class ActionPages {
         BiFunction<TopicImage, User, StoredMessages> stored =
                 (topic, user) -> new StoredMessages(topic, offsets, sizes, user);
         TopicAlteration alteration = new TopicAlteration(metadata, brokers, stored, topicDefaults, brokerId, time);
-        TopicDeletion deletion = new TopicDeletion(metadata, brokers, settings, stored);
+        TopicDeletion deletion =
+                new TopicDeletion(metadata, brokers, settings, stored, new GroupTable(groups, offsets));
         MessageSearch search = new MessageSearch(brokers, metadata, offsets, time);
         MessageSending sending = new MessageSending(
                 metadata, brokers, search, settings, user -> decoder.encodersFor(user, encoders), time);
         MessageEditing editing = new MessageEditing(sending);
         ConnectorActions connectors = new ConnectorActions(connect);
         return Map.ofEntries(
-                Map.entry("/actions/offsets", preview(new OffsetReset(groups, offsets, brokers))),
+                Map.entry("/actions/offsets", preview(new OffsetReset(metadata, groups, offsets, brokers))),
                 Map.entry("/actions/delete-group", preview(new GroupDeletion(groups, brokers))),
                 Map.entry("/actions/topic", preview(new TopicCreation(metadata, brokers))),
                 Map.entry("/actions/setting", preview(alteration::planSetting)),

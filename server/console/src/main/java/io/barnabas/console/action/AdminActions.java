@@ -4,6 +4,7 @@ import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.integration.IntegrationPages;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Templates;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.BrokerView;
 import io.barnabas.server.link.BrokerClient;
 import java.util.Map;
@@ -25,9 +26,10 @@ public final class AdminActions {
             Templates templates) {
         int id = broker.brokerId();
         Supplier<BrokerIdentity> identity = () -> BrokerIdentity.find(broker, brokers, authorizer);
+        Supplier<MetadataImage> metadata = broker.broker().metadataCache()::image;
         this.pages = pages;
-        this.acls = new AclChanges(brokers, id, authorizer, identity);
-        this.users = new UserChanges(brokers, id, broker.broker().metadataCache()::image, identity);
+        this.acls = new AclChanges(brokers, id, metadata, authorizer, identity);
+        this.users = new UserChanges(brokers, id, metadata, authorizer, identity);
         this.quotas = new QuotaChanges(brokers, id, identity);
         this.schemas = new SchemaRegistration(IntegrationPages.registry(broker.config()), pages, id, templates);
     }

@@ -16,6 +16,7 @@ import io.barnabas.console.groups.GroupOffset;
 import io.barnabas.console.groups.GroupPage;
 import io.barnabas.console.page.Format;
 import io.barnabas.http.Request;
+import io.barnabas.metadata.MetadataImage;
 import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.link.PartitionOffsets;
@@ -28,6 +29,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Resets the offsets of a group without members. */
 final class OffsetReset implements Action {
@@ -35,12 +39,17 @@ final class OffsetReset implements Action {
 
     private static final int MAX_IN_REQUEST = 1_000;
     private static final int MAX_VERSION = 8;
+    private static final String NO_COORDINATOR =
+            "The coordinator of the group does not answer. Try again in a few seconds.";
 
+    private final Supplier<MetadataImage> metadata;
     private final ClusterGroups groups;
     private final PartitionOffsets offsets;
     private final BrokerClient brokers;
 
-    OffsetReset(ClusterGroups groups, PartitionOffsets offsets, BrokerClient brokers) {
+    OffsetReset(
+            Supplier<MetadataImage> metadata, ClusterGroups groups, PartitionOffsets offsets, BrokerClient brokers) {
+        this.metadata = metadata;
         this.groups = groups;
         this.offsets = offsets;
         this.brokers = brokers;
@@ -58,6 +67,9 @@ final class OffsetReset implements Action {
             String effect = distance < 0
                     ? "reads " + Format.count(-distance, "message") + " again"
                     : "skips " + Format.count(distance, "message");
+            if (committed == GroupOffset.UNKNOWN) {
+                effect = "has " + Format.count(end - offset(), "message") + " to read";
+            }
             return offset() == wanted
                     ? effect
                     : effect + ". The partition " + (wanted < start ? "begins after" : "ends before") + " offset "
@@ -74,7 +86,8 @@ final class OffsetReset implements Action {
         String group = request.parameter("group");
         require(user, ResourceType.GROUP, group);
         requireNoMembers(group, user);
-        Map<TopicPartition, Long> committed = committed(group, request, user);
+        MetadataImage image = metadata.get();
+        Map<TopicPartition, Long> committed = chosen(image, committed(group), request, user);
         requireTopics(user, committed);
         Map<TopicPartition, Target> targets = targets(committed, request);
         Map<TopicPartition, Long> changes = new TreeMap<>();
@@ -85,7 +98,7 @@ final class OffsetReset implements Action {
                 changes.put(tp, target.offset());
                 rows.add(List.of(
                         tp.topic() + " " + tp.partition(),
-                        Format.count(now),
+                        now == GroupOffset.UNKNOWN ? "no commit yet" : Format.count(now),
                         Format.count(target.offset()),
                         target.effect(now)));
             }
@@ -101,16 +114,6 @@ final class OffsetReset implements Action {
             notes.add("Not all leaders answer. So this leaves out "
                     + Format.count(committed.size() - targets.size(), "partition") + ".");
         }
-        int withoutCommit = committed.keySet().stream()
-                        .map(TopicPartition::topic)
-                        .distinct()
-                        .mapToInt(groups::partitionCount)
-                        .sum()
-                - committed.size();
-        if (withoutCommit > 0 && request.parameter("partition").isEmpty()) {
-            notes.add("This leaves out " + Format.count(withoutCommit, "partition")
-                    + " with no commit yet. There, the consumers start as auto.offset.reset says.");
-        }
         return new ActionPlan(
                 Subject.of(ApiKeys.OFFSET_COMMIT, ResourceType.GROUP, group),
                 "Reset " + Format.count(changes.size(), "offset") + " of group " + group,
@@ -121,8 +124,27 @@ final class OffsetReset implements Action {
                 confirming -> {
                     require(confirming, ResourceType.GROUP, group);
                     requireTopics(confirming, changes);
+                    requireUnchanged(group, image, committed);
                     return commit(group, changes);
                 });
+    }
+
+    /**
+     * Checks at the confirmation that the preview is still true. A topic of an old cluster has no id, but its deletion
+     * also shows in the offsets, which are deleted with it.
+     */
+    private void requireUnchanged(String group, MetadataImage planned, Map<TopicPartition, Long> seen) {
+        MetadataImage image = metadata.get();
+        Map<TopicPartition, Long> committed = committed(group);
+        seen.forEach((tp, offset) -> {
+            if (!image.topicId(tp.topic()).equals(planned.topicId(tp.topic()))) {
+                throw new ActionException(
+                        "The topic " + tp.topic() + " was deleted since the preview. Nothing has changed.");
+            } else if (!offset.equals(committed.getOrDefault(tp, GroupOffset.UNKNOWN))) {
+                throw new ActionException(
+                        "The group has other offsets than in the preview. Nothing has changed. Start again.");
+            }
+        });
     }
 
     private static void require(User user, ResourceType type, String name) {
@@ -139,7 +161,7 @@ final class OffsetReset implements Action {
     private void requireNoMembers(String group, User user) {
         GroupDescription described = groups.describe(List.of(group)).get(group);
         if (described == null) {
-            throw new ActionException("The coordinator of the group does not answer. Try again in a few seconds.");
+            throw new ActionException(NO_COORDINATOR);
         }
         if (described.isShareGroup()) {
             throw new ActionException(
@@ -156,21 +178,33 @@ final class OffsetReset implements Action {
         }
     }
 
-    /** The offsets that the request is about, of partitions that exist and that the user may describe. */
-    private Map<TopicPartition, Long> committed(String group, Request request, User user) {
-        Map<String, Boolean> visible = new HashMap<>();
-        String topic = request.parameter("topic");
-        String partition = request.parameter("partition");
-        Map<TopicPartition, Long> committed = new TreeMap<>();
-        for (GroupOffset offset : groups.committed(List.of(group)).getOrDefault(group, List.of())) {
-            TopicPartition tp = offset.partition();
-            if ((topic.isEmpty() || tp.topic().equals(topic))
-                    && (partition.isEmpty() || Integer.toString(tp.partition()).equals(partition))
-                    && groups.exists(tp)
-                    && visible.computeIfAbsent(tp.topic(), user::maySeeTopic)) {
-                committed.put(tp, offset.committed());
-            }
+    private Map<TopicPartition, Long> committed(String group) {
+        List<GroupOffset> all = groups.committed(List.of(group)).get(group);
+        if (all == null) {
+            throw new ActionException(NO_COORDINATOR);
         }
+        return all.stream().collect(Collectors.toMap(GroupOffset::partition, GroupOffset::committed));
+    }
+
+    /**
+     * The partitions that the request is about, with their offsets, in the group's topics that the user may describe.
+     * Those without a commit count too, because consumers would otherwise start there as auto.offset.reset says.
+     */
+    private static Map<TopicPartition, Long> chosen(
+            MetadataImage image, Map<TopicPartition, Long> all, Request request, User user) {
+        String topic = request.parameter("topic").strip();
+        String partition = request.parameter("partition");
+        long only = partition.isEmpty() ? -1 : Checks.number(partition, "partition", Integer.MAX_VALUE);
+        Map<TopicPartition, Long> committed = new TreeMap<>();
+        all.keySet().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .filter(name ->
+                        (topic.isEmpty() || name.equals(topic)) && image.topic(name) != null && user.maySeeTopic(name))
+                .flatMap(name -> image.topic(name).partitions().stream()
+                        .map(each -> new TopicPartition(name, each.partitionIndex())))
+                .filter(tp -> only < 0 || tp.partition() == only)
+                .forEach(tp -> committed.put(tp, all.getOrDefault(tp, GroupOffset.UNKNOWN)));
         if (committed.isEmpty()) {
             throw new ActionException("The group has no offsets there.");
         }
@@ -186,12 +220,14 @@ final class OffsetReset implements Action {
         Map<TopicPartition, Long> starts = offsets.find(committed.keySet(), PartitionOffsets.EARLIEST);
         Map<TopicPartition, Long> ends = offsets.find(starts.keySet(), PartitionOffsets.LATEST);
         Map<TopicPartition, Long> wanted =
-                switch (request.parameter("to")) {
+                switch (kind(request)) {
                     case "earliest" -> starts;
                     case "latest" -> ends;
                     case "time" -> offsets.find(ends.keySet(), time(request.parameter("time")));
-                    case "offset" -> same(committed, offset(request.parameter("offset")));
-                    default -> throw new ActionException("Choose where the group continues.");
+                    case "offset" ->
+                        same(committed, Checks.number(request.parameter("offset"), "offset", Long.MAX_VALUE));
+                    default ->
+                        throw new ActionException("Choose where the group continues, or enter a time or an offset.");
                 };
         Map<TopicPartition, Target> targets = new TreeMap<>();
         wanted.forEach((tp, offset) -> {
@@ -204,20 +240,28 @@ final class OffsetReset implements Action {
         return targets;
     }
 
+    /** Where the group continues. A time or an offset needs no further choice, and is never overruled by one. */
+    private static String kind(Request request) {
+        List<String> kinds = Stream.concat(
+                        Stream.of(request.parameter("to")),
+                        Stream.of("time", "offset")
+                                .filter(field -> !request.parameter(field).isEmpty()))
+                .filter(kind -> !kind.isEmpty())
+                .distinct()
+                .toList();
+        if (kinds.size() > 1) {
+            throw new ActionException(
+                    "Choose only one of these: the oldest messages, new messages, a time, or an offset.");
+        }
+        return kinds.isEmpty() ? "" : kinds.get(0);
+    }
+
     private static long time(String text) {
         try {
             return Math.max(
                     0, LocalDateTime.parse(text).toInstant(ZoneOffset.UTC).toEpochMilli());
         } catch (DateTimeParseException e) {
             throw new ActionException("Enter a date and a time. In an address, write it in UTC: 2026-01-31T08:15.");
-        }
-    }
-
-    private static long offset(String text) {
-        try {
-            return Math.max(0, Long.parseLong(text));
-        } catch (NumberFormatException e) {
-            throw new ActionException("Enter an offset, which is a number.");
         }
     }
 

@@ -20,7 +20,6 @@ import io.barnabas.server.link.BrokerClient;
 import io.barnabas.server.quota.QuotaEntity;
 import io.barnabas.server.quota.QuotaKey;
 import io.barnabas.server.security.KafkaPrincipal;
-import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,17 +30,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sets and deletes quotas. */
 final class QuotaChanges {
     private static final ApiKeys API = ApiKeys.ALTER_CLIENT_QUOTAS;
-    /** Such as {@code 1,000}, {@code 12.5} or {@code 10 MB}. */
-    private static final Pattern AMOUNT =
-            Pattern.compile("((?:[0-9]{1,3}(?:,[0-9]{3}){1,4}|[0-9]{1,15})(?:\\.[0-9]{1,9})?) ?(?:([kMG])B?|B|%)?");
+    /** The names that stand for the default: the form's, and that of the audit log and of kafka-configs.sh. */
+    private static final List<String> WILDCARDS = List.of(UserNames.ALL, "<default>");
     /** Stands for the client ids that no quota names. */
     private static final String OTHER_ID = "\u2026";
 
@@ -55,43 +51,65 @@ final class QuotaChanges {
     private final BrokerClient brokers;
     private final int brokerId;
     private final Supplier<BrokerIdentity> identity;
+    private final UserNames users;
 
     QuotaChanges(BrokerClient brokers, int brokerId, Supplier<BrokerIdentity> identity) {
         this.brokers = brokers;
         this.brokerId = brokerId;
         this.identity = identity;
+        this.users = new UserNames(brokers, brokerId);
     }
 
     ActionPlan planLimit(Request request, User user) {
         Checks.clusterPermission(user, API, AclOperation.ALTER_CONFIGS);
-        Matcher amount = AMOUNT.matcher(request.parameter("limit").strip());
-        double limit = amount.matches()
-                ? new BigDecimal(amount.group(1).replace(",", ""))
-                        .scaleByPowerOfTen(amount.group(2) == null ? 0 : 3 * ("kMG".indexOf(amount.group(2)) + 1))
-                        .doubleValue()
-                : 0;
-        if (limit == 0) {
-            throw new ActionException("The limit must be a number above 0, such as 50 or 10 MB.");
-        }
-        Quota quota = new Quota(entity(request, "*"), request.parameter("key"), limit);
+        QuotaEntity typed = entity(request);
+        String key = request.parameter("key");
+        double limit = limit(QuotaKey.of(key), UserNames.trim(request.parameter("limit")));
+        boolean exists = present(key).containsKey(typed) && !typed.parts().containsValue(UserNames.ALL);
+        Quota quota = new Quota(exists ? typed : normalized(typed, user), key, limit);
         return plan("Set " + quota.key() + " of " + quota.clients() + " to " + quota.limitText(), quota, false, user);
     }
 
     ActionPlan planDeletion(Request request, User user) {
         Checks.clusterPermission(user, API, AclOperation.ALTER_CONFIGS);
-        Quota quota = new Quota(entity(request, null), request.parameter("key"), 0);
+        Quota quota = new Quota(entity(request), request.parameter("key"), 0);
         return plan("Delete " + quota.key() + " of " + quota.clients(), quota, true, user);
     }
 
-    /** @param wildcard the name that stands for the default; null for none */
-    private static QuotaEntity entity(Request request, String wildcard) {
+    private static double limit(QuotaKey key, String text) {
+        boolean isBytes = key == QuotaKey.PRODUCER_BYTE_RATE || key == QuotaKey.CONSUMER_BYTE_RATE;
+        boolean isPercent = key == QuotaKey.REQUEST_PERCENTAGE;
+        String amount = !isPercent && text.endsWith("/s") ? text.substring(0, text.length() - "/s".length()) : text;
+        return Amounts.parse(amount, isBytes ? Amounts.BYTES : isPercent ? Map.of("", 1L, "%", 1L) : Map.of("", 1L))
+                .filter(limit -> limit.signum() > 0)
+                .orElseThrow(() -> new ActionException(
+                        "The limit of \"" + Quota.title(key) + "\" must be a number above 0, such as "
+                                + (isBytes ? "10 MB/s." : isPercent ? "50 %." : "50.")))
+                .doubleValue();
+    }
+
+    /** The entity of a new quota, with its names as the brokers compare them. */
+    private QuotaEntity normalized(QuotaEntity typed, User user) {
+        Map<String, String> parts = new HashMap<>(typed.parts());
+        parts.replaceAll((type, text) -> {
+            if (text == null) {
+                return null;
+            }
+            String name = type.equals(QuotaEntity.USER) ? users.name(text, user) : UserNames.literal(text);
+            if (name.isEmpty()) {
+                throw new ActionException("The field " + type + " has only spaces. Enter a name, or remove them.");
+            }
+            return WILDCARDS.contains(name) ? null : name;
+        });
+        return new QuotaEntity(parts);
+    }
+
+    /** The entity with its names exactly as they are in the request. */
+    private static QuotaEntity entity(Request request) {
         Map<String, String> parts = new HashMap<>();
         for (String type : Quota.TYPES) {
             String name = request.parameter(type);
-            if (name.equals(wildcard)
-                    || request.parameters()
-                            .getOrDefault(Quota.DEFAULTS, List.of())
-                            .contains(type)) {
+            if (request.parameters().getOrDefault(Quota.DEFAULTS, List.of()).contains(type)) {
                 parts.put(type, null);
             } else if (!name.isEmpty()) {
                 parts.put(type, name);
@@ -118,14 +136,20 @@ final class QuotaChanges {
         }
         String warning = check(present, quota, isDeletion, user);
         alter(quota, isDeletion, true);
+        List<String> notes = new ArrayList<>();
+        String name = quota.entity().parts().get(QuotaEntity.USER);
+        if (name != null && !isDeletion) {
+            users.unknown(name, identity.get(), user).ifPresent(notes::add);
+        }
+        notes.add(
+                isDeletion
+                        ? "A more general quota then applies to these clients, if there is one."
+                        : "Each broker counts for itself, and slows down clients that exceed the limit.");
         return new ActionPlan(
                 new Subject(API.name, "Quota", resource(quota.entity())),
                 title,
                 warning,
-                List.of(
-                        isDeletion
-                                ? "A more general quota then applies to these clients, if there is one."
-                                : "Each broker counts for itself, and slows down clients that exceed the limit."),
+                notes,
                 List.of("Clients", "Quota", "Now", "Afterwards"),
                 List.of(List.of(
                         quota.clients(),

@@ -1,7 +1,11 @@
 package io.barnabas.console.action;
 
 import io.barnabas.console.action.StoredMessages.Amount;
+import io.barnabas.console.page.Format;
 import io.barnabas.console.page.SettingText;
+import io.barnabas.diagnosis.MinIsrs;
+import io.barnabas.diagnosis.Redundancy;
+import io.barnabas.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -22,6 +26,7 @@ record SettingEffect(String warning, List<String> notes) {
      * @param after the same with the change
      */
     static SettingEffect of(
+            TopicImage topic,
             String name,
             Map<String, String> before,
             Map<String, String> after,
@@ -37,10 +42,7 @@ record SettingEffect(String warning, List<String> notes) {
                 warnIf(
                         compacts(after) && isLowered(name, before, after),
                         "Compaction deletes replaced messages sooner, for good.");
-            case "min.insync.replicas" ->
-                warnIf(
-                        isLowered(name, before, after),
-                        "With fewer replicas, the failure of a broker can lose acknowledged messages.");
+            case MinIsrs.SETTING -> ofMinIsr(topic, before, after);
             case "unclean.leader.election.enable" ->
                 warnIf(
                         !isTrue(name, before) && isTrue(name, after),
@@ -51,6 +53,36 @@ record SettingEffect(String warning, List<String> notes) {
                         "After this, the brokers decrypt all messages of the topic on their disks.");
             default -> NONE;
         };
+    }
+
+    private static SettingEffect ofMinIsr(TopicImage topic, Map<String, String> before, Map<String, String> after) {
+        if (isLowered(MinIsrs.SETTING, before, after)) {
+            return warnIf(true, "With fewer replicas, the failure of a broker can lose acknowledged messages.");
+        }
+        int minIsr = Integer.parseInt(after.get(MinIsrs.SETTING));
+        long refusing = topic.partitions().stream()
+                .filter(each -> new Redundancy(each.replicas().size(), each.isr(), minIsr).spareForWrites() < 0)
+                .count();
+        int replicas = topic.partitions().stream()
+                .mapToInt(each -> each.replicas().size())
+                .min()
+                .orElse(minIsr);
+        return new SettingEffect(
+                refusing == 0
+                        ? aboveReplicas(after, replicas)
+                        : "Producers with acks=all then cannot write to " + Format.count(refusing, "partition")
+                                + ", because too few replicas are in sync.",
+                List.of());
+    }
+
+    /** The warning for a min.insync.replicas above the replication factor, or null. */
+    static String aboveReplicas(Map<String, String> settings, int replicas) {
+        int minIsr = Integer.parseInt(settings.getOrDefault(MinIsrs.SETTING, "1"));
+        return minIsr <= replicas
+                ? null
+                : "min.insync.replicas is " + minIsr + ", but the replication factor is only " + replicas
+                        + ". So messages are acknowledged with only " + Format.count(replicas, "replica")
+                        + ", and producers with acks=all fail as soon as one is missing.";
     }
 
     private static SettingEffect ofCleanup(

@@ -75,7 +75,8 @@ final class TopicAlteration {
         Checks.permission(user, ApiKeys.LIST_OFFSETS, AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name());
         String name = request.parameter("setting");
         // Brokers trim values, which also removes control characters.
-        String value = request.parameter("value").strip().trim();
+        String value =
+                Amounts.ofSetting(name, request.parameter("value").strip().trim());
         AlterableConfig change = new AlterableConfig()
                 .setName(name)
                 .setConfigOperation(value.isEmpty() ? DELETE : SET)
@@ -87,7 +88,7 @@ final class TopicAlteration {
         Map<String, String> after = new HashMap<>(before);
         after.put(name, value.isEmpty() ? byDefault : value);
         SettingEffect effect =
-                SettingEffect.of(name, before, after, () -> stored.apply(topic, user), time.milliseconds());
+                SettingEffect.of(topic, name, before, after, () -> stored.apply(topic, user), time.milliseconds());
         String wanted = SettingText.of(name, after.get(name));
         return new ActionPlan(
                 Subject.of(api, ResourceType.TOPIC, topic.name()),

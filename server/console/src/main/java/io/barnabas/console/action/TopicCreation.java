@@ -61,6 +61,7 @@ final class TopicCreation implements Action {
         return new ActionPlan(
                 Subject.of(ApiKeys.CREATE_TOPICS, ResourceType.TOPIC, topic.name()),
                 "Create topic " + topic.name(),
+                SettingEffect.aboveReplicas(effective, result.replicationFactor()),
                 notes,
                 topic.configs().isEmpty() ? List.of() : List.of("Setting", "Value"),
                 topic.configs().stream()
@@ -90,11 +91,16 @@ final class TopicCreation implements Action {
                 .forEach(line -> {
                     int separator = line.indexOf('=');
                     if (separator < 1) {
-                        throw new ActionException("Enter each setting on a line of its own: retention.ms=86400000");
+                        throw new ActionException("Enter each setting on a line of its own: retention.ms=7 days");
+                    }
+                    String name = line.substring(0, separator).strip();
+                    if (settings.stream().anyMatch(setting -> setting.name().equals(name))) {
+                        throw new ActionException("The setting " + name + " is on two lines. Remove one of them.");
                     }
                     settings.add(new CreatableTopicConfig()
-                            .setName(line.substring(0, separator).strip())
-                            .setValue(line.substring(separator + 1).strip()));
+                            .setName(name)
+                            .setValue(Amounts.ofSetting(
+                                    name, line.substring(separator + 1).strip())));
                 });
         return new CreatableTopic()
                 .setName(request.parameter("name").strip())

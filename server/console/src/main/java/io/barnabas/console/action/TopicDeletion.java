@@ -14,7 +14,9 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.TopicSettings;
+import io.barnabas.console.groups.GroupTable;
 import io.barnabas.console.page.Address;
+import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.http.Request;
 import io.barnabas.metadata.MetadataImage;
@@ -22,12 +24,14 @@ import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.handler.Auditor.Subject;
 import io.barnabas.server.link.BrokerClient;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Deletes the messages of a topic, or the topic itself. */
 final class TopicDeletion {
@@ -42,16 +46,19 @@ final class TopicDeletion {
     private final BrokerClient brokers;
     private final TopicSettings settings;
     private final BiFunction<TopicImage, User, StoredMessages> stored;
+    private final GroupTable groups;
 
     TopicDeletion(
             Supplier<MetadataImage> metadata,
             BrokerClient brokers,
             TopicSettings settings,
-            BiFunction<TopicImage, User, StoredMessages> stored) {
+            BiFunction<TopicImage, User, StoredMessages> stored,
+            GroupTable groups) {
         this.metadata = metadata;
         this.brokers = brokers;
         this.settings = settings;
         this.stored = stored;
+        this.groups = groups;
     }
 
     ActionPlan planEmptying(Request request, User user) {
@@ -122,18 +129,33 @@ final class TopicDeletion {
         return problems;
     }
 
+    private static String inUse(List<GroupTable.Row> readers) {
+        Stream<String> names = readers.stream()
+                .sorted(Comparator.comparing(row -> !hasMembers(row)))
+                .map(row -> row.id() + (hasMembers(row) ? " (" + Format.count(row.members(), "member") + ")" : ""));
+        return readers.isEmpty()
+                ? ""
+                : " It is read by " + Format.count(readers.size(), "group") + ": " + Format.some(names, readers.size())
+                        + ".";
+    }
+
+    private static boolean hasMembers(GroupTable.Row group) {
+        return group.members() != null && group.members() > 0;
+    }
+
     ActionPlan planDeletion(Request request, User user) {
         ApiKeys api = ApiKeys.DELETE_TOPICS;
         TopicImage topic = Checks.topic(metadata.get(), user, api, AclOperation.DELETE, request.parameter("topic"));
         StoredMessages messages = stored.apply(topic, user);
+        GroupTable.Readers readers = groups.readers(topic.name(), user);
         return new ActionPlan(
                 Subject.of(api, ResourceType.TOPIC, topic.name()),
                 "Delete topic " + topic.name(),
                 "The topic is deleted for good, with its settings and the offsets of groups in it. It has "
                         + (messages.all().isNothing()
                                 ? "no messages"
-                                : messages.all().words()) + ".",
-                List.of(),
+                                : messages.all().words()) + "." + inUse(readers.rows()),
+                readers.problems(),
                 COLUMNS,
                 messages.rows(),
                 Section.TOPICS.path(),

@@ -1,15 +1,19 @@
 package io.barnabas.console.action;
 
+import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.message.AlterUserScramCredentialsRequestData;
 import io.barnabas.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
 import io.barnabas.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
 import io.barnabas.common.message.AlterUserScramCredentialsResponseData;
+import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.security.scram.ScramCredential;
 import io.barnabas.common.security.scram.ScramMechanism;
+import io.barnabas.console.access.PooledAuthorizer;
 import io.barnabas.console.access.User;
+import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Section;
 import io.barnabas.console.settings.ScramUser;
 import io.barnabas.console.settings.SettingsPages;
@@ -36,24 +40,33 @@ final class UserChanges {
     private final BrokerClient brokers;
     private final int brokerId;
     private final Supplier<MetadataImage> metadata;
+    private final PooledAuthorizer authorizer;
     private final Supplier<BrokerIdentity> identity;
 
     UserChanges(
-            BrokerClient brokers, int brokerId, Supplier<MetadataImage> metadata, Supplier<BrokerIdentity> identity) {
+            BrokerClient brokers,
+            int brokerId,
+            Supplier<MetadataImage> metadata,
+            PooledAuthorizer authorizer,
+            Supplier<BrokerIdentity> identity) {
         this.brokers = brokers;
         this.brokerId = brokerId;
         this.metadata = metadata;
+        this.authorizer = authorizer;
         this.identity = identity;
     }
 
     /** Replaces all credentials of the user, so that the old password ends for every mechanism. */
     ActionPlan planPassword(Request request, User user) {
-        String name = name(request, user);
+        String name = new UserNames(brokers, brokerId).name(name(request, user), user);
         String password = request.parameter("password");
         if (password.isEmpty() || !password.equals(request.parameter("repeated"))) {
             throw new ActionException("Enter the same password twice. It must not be empty.");
         }
         Map<ScramMechanism, Integer> present = credentials(name);
+        if (present.isEmpty() && name.equals(UserNames.ALL)) {
+            throw new ActionException("In ACLs and quotas, * stands for all users. Choose another name.");
+        }
         Map<ScramMechanism, Integer> wanted = new TreeMap<>(present);
         ScramMechanism.forName(request.parameter("mechanism"))
                 .ifPresent(chosen -> wanted.putIfAbsent(chosen, ScramMechanism.MIN_ITERATIONS));
@@ -158,7 +171,9 @@ final class UserChanges {
             throw new ActionException("This would lock out the brokers: they log in as " + name
                     + ". Give them another user first, and restart them one by one.");
         } else if (present.isEmpty()) {
-            return isSuperUser ? "This name is in super.users. The password gives full access to the cluster." : null;
+            return isSuperUser
+                    ? "This name is in super.users. The password gives full access to the cluster."
+                    : inheritance(name);
         } else if (user.principal().name().equals(name)
                 && user.securityProtocol().usesSasl()) {
             return isDeletion
@@ -171,6 +186,23 @@ final class UserChanges {
                 + (mayBeOfBroker && isSuperUser
                         ? " It is a super user: make sure that no broker logs in with it."
                         : "");
+    }
+
+    /** The warning for a name that has ACLs already, or null. They can be those of a deleted user. */
+    private String inheritance(String name) {
+        String principal = KafkaPrincipal.USER_TYPE + ":" + name;
+        List<AclBinding> acls;
+        try {
+            acls = authorizer.acls().orElse(List.of()).stream()
+                    .filter(acl -> acl.entry().principal().equals(principal))
+                    .toList();
+        } catch (ApiException e) {
+            return "The new user gets any ACLs that exist for this name. The authorizer does not list them.";
+        }
+        return acls.isEmpty()
+                ? null
+                : "The new user gets " + Format.count(acls.size(), "existing ACL") + ": "
+                        + Format.some(acls.stream().map(AclChanges::describe).sorted(), acls.size()) + ".";
     }
 
     private Map<ScramMechanism, Integer> credentials(String name) {

@@ -46,7 +46,7 @@ final class GroupProblems {
                     false,
                     Format.count(others, "more group") + " with a growing lag",
                     "The page Consumer groups shows the lag of "
-                            + Names.of(behind.stream().skip(MAX_GROUPS).map(LagGrowth::group), others) + ".",
+                            + Format.some(behind.stream().skip(MAX_GROUPS).map(LagGrowth::group), others) + ".",
                     ""));
         }
         return problems;

@@ -292,7 +292,7 @@ final class PartitionProblems {
                         loss.text(),
                         "This affects " + Format.count(topics.size(), "topic")
                                 + ". The balancer can spread the replicas of "
-                                + Names.of(topics.stream().filter(isVisible), topics.size())
+                                + Format.some(topics.stream().filter(isVisible), topics.size())
                                 + ". The page Balance shows its plan, and so does this command:",
                         commands.of("kafka-balance", "--plan")));
             }
@@ -321,6 +321,6 @@ final class PartitionProblems {
     }
 
     private String names(List<TopicPartition> partitions) {
-        return Names.of(visible(partitions).map(TopicPartition::toString), partitions.size());
+        return Format.some(visible(partitions).map(TopicPartition::toString), partitions.size());
     }
 }

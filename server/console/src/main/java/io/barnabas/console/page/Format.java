@@ -5,13 +5,17 @@ import io.barnabas.server.security.ClientText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Formats numbers, sizes and times, in the same way on all pages. */
 public final class Format {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private static final int MAX_NAMES = 5;
 
     private Format() {}
 
@@ -76,6 +80,15 @@ public final class Format {
      */
     public static String iso(long ms) {
         return Instant.ofEpochMilli(ms).toString();
+    }
+
+    /** The first of the names that the user may see, and the number of all others: {@code a, b and 7 more}. */
+    public static String some(Stream<String> visible, int count) {
+        List<String> names = visible.limit(MAX_NAMES).toList();
+        int others = count - names.size();
+        return names.isEmpty()
+                ? "them"
+                : String.join(", ", names) + (others == 0 ? "" : " and " + count(others) + " more");
     }
 
     /** The text, or its first characters and three dots. */

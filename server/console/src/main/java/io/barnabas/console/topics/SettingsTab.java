@@ -49,7 +49,9 @@ public record SettingsTab(TopicSettings settings, Supplier<Map<String, String>> 
 
         /** The label of the field with the new value. */
         public String label() {
-            return name().endsWith(".ms") ? "In milliseconds" : name().endsWith(".bytes") ? "In bytes" : "New value";
+            return name().endsWith(".ms")
+                    ? "Milliseconds, or such as 7 days"
+                    : name().endsWith(".bytes") ? "Bytes, or such as 10 MB" : "New value";
         }
     }
 

@@ -40,7 +40,7 @@ function shortNumber(value, unit) {
 /** UTC or the browser's zone. The broker and all addresses know only UTC, so a shared address means the same instant everywhere. */
 let zone = "UTC";
 const zoneChoice = document.getElementById("zone");
-const timeFields = document.querySelectorAll("[type=datetime-local]");
+const timeFields = () => document.querySelectorAll("[type=datetime-local]");
 
 /** An instant in the chosen zone, as 2026-01-31T08:15:00.123. Empty if it is invalid. */
 function inZone(ms) {
@@ -79,19 +79,24 @@ function setUpZone() {
   } catch {
     // The browser blocks storage.
   }
-  for (const field of timeFields) {
+  zoneChoice.addEventListener("change", switchZone);
+}
+
+/** A refresh can bring a field too: the form "Reset offsets" appears when the last member has left its group. */
+function setUpNewTimeFields() {
+  for (const field of timeFields()) {
+    if ("utc" in field.dataset) continue;
     field.dataset.utc = field.defaultValue;
     // Not the value: after "Back", the browser restores what was entered.
     field.defaultValue = fieldInZone(field);
     field.form.addEventListener("formdata", ({ formData }) => formData.set(field.name, fieldInUtc(field)));
   }
-  zoneChoice.addEventListener("change", switchZone);
 }
 
 function switchZone() {
-  timeFields.forEach((field) => (field.dataset.utc = fieldInUtc(field)));
+  timeFields().forEach((field) => (field.dataset.utc = fieldInUtc(field)));
   zone = zoneChoice.value;
-  timeFields.forEach((field) => (field.value = fieldInZone(field)));
+  timeFields().forEach((field) => (field.value = fieldInZone(field)));
   convertTexts(".utc");
   redrawGraphs();
   try {
@@ -399,6 +404,7 @@ function wrapTables() {
 
 function onNewContent() {
   dropOldMessages();
+  setUpNewTimeFields();
   convertTexts(".utc:not([data-utc])");
   wrapTables();
   drawGraphs();
@@ -493,6 +499,17 @@ function goBack(event) {
   }
 }
 
+/**
+ * "Back" to a page that answered a POST would show the browser's error page. So its entry in the history gets another address: that of
+ * the change's result, or for a preview that of its form. The actions that take GET have a query, or nothing to enter.
+ */
+function forgetPost() {
+  const address = document.getElementById("result")?.href ?? document.referrer;
+  if (document.getElementById("action-step") && !location.search && address.startsWith(`${location.origin}/`)) {
+    history.replaceState(null, "", address);
+  }
+}
+
 /** A choice that equals the system's theme is not stored, so that the page follows the system again. */
 function switchTheme() {
   const { style } = document.documentElement;
@@ -509,6 +526,7 @@ function switchTheme() {
 setUpZone();
 onNewContent();
 focusSortedColumn();
+forgetPost();
 systemIsDark.addEventListener("change", redrawGraphs);
 document.getElementById("theme").addEventListener("click", switchTheme);
 document.getElementById("back")?.addEventListener("click", goBack);

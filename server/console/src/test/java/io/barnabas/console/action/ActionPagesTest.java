@@ -8,6 +8,7 @@ import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.CreateTopicsRequestData;
 import io.barnabas.common.message.CreateTopicsResponseData;
+import io.barnabas.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
 import io.barnabas.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
@@ -104,6 +105,11 @@ class ActionPagesTest {
                         .setName(request.topics().get(0).name())
                         .setNumPartitions(3)
                         .setReplicationFactor((short) 1)
+                        .setConfigs(request.topics().get(0).configs().stream()
+                                .map(each -> new CreatableTopicConfigs()
+                                        .setName(each.name())
+                                        .setValue(each.value()))
+                                .toList())
                         .setErrorCode(response.code())));
     }
 
@@ -175,6 +181,77 @@ class ActionPagesTest {
         assertFalse(preview.contains("gone"), preview);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', 2026-01-31T08:15, '', skips 200 messages",
+        "'', '', 110, skips 10 messages",
+        "earliest, 2026-01-31T08:15, '', Choose only one",
+        "latest, '', 110, Choose only one",
+        "'', 2026-01-31T08:15, 110, Choose only one",
+        "'', '', '', Choose where",
+        "'', '', -5, is not a possible offset",
+    })
+    void shouldIgnoreNoFieldOfAReset(String to, String time, String offset, String expected) {
+        String preview =
+                preview(OFFSETS, "group", "billing", "partition", "0", "to", to, "time", time, "offset", offset);
+
+        assertTrue(preview.contains(expected), preview);
+    }
+
+    @Test
+    void shouldResetPartitionsWithoutACommitToo() {
+        cluster.group("young", 0, Map.of(FIRST, 300L));
+
+        String preview = preview(OFFSETS, "group", "young", "to", "time", "time", "2026-01-31T08:15");
+        confirm(preview);
+
+        assertTrue(preview.contains("no commit yet"), preview);
+        var committed =
+                ((OffsetCommitRequestData) changes.get(0)).topics().get(0).partitions();
+        assertEquals(
+                List.of("1: 50"),
+                committed.stream()
+                        .map(each -> each.partitionIndex() + ": " + each.committedOffset())
+                        .toList());
+    }
+
+    @Test
+    void shouldNotApplyAResetWhosePreviewIsOutOfDate() {
+        // Given
+        String first = preview(OFFSETS, "group", "billing", "to", "latest");
+        String second = preview(OFFSETS, "group", "billing", "to", "latest");
+
+        // When the group has read on
+        cluster.group("billing", 0, Map.of(FIRST, 101L, SECOND, 50L));
+
+        // Then
+        assertTrue(confirm(first).contains("other offsets than in the preview"));
+
+        // When the topic is created again
+        cluster.group("billing", 0, Map.of(FIRST, 100L, SECOND, 50L)).recreate("orders");
+
+        // Then
+        assertTrue(confirm(second).contains("orders was deleted since the preview"));
+        assertEquals(List.of(), changes);
+    }
+
+    @Test
+    void shouldReadUnitsAndWarnOfTooFewReplicasInANewTopic() {
+        String preview = preview(TOPIC, "name", "new", "settings", "retention.ms=7d\nmin.insync.replicas=2");
+        confirm(preview);
+
+        assertTrue(preview.contains("min.insync.replicas is 2, but the replication factor is only 1"), preview);
+        assertEquals(
+                "604800000",
+                ((CreateTopicsRequestData) changes.get(0))
+                        .topics()
+                        .get(0)
+                        .configs()
+                        .get(0)
+                        .value());
+        assertTrue(preview(TOPIC, "name", "a", "settings", "x=1\nx=2").contains("x is on two lines"));
+    }
+
     @Test
     void shouldNotResetOffsetsOfAGroupWithMembers() {
         cluster.group(
@@ -195,8 +272,7 @@ class ActionPagesTest {
         String preview = preview(OFFSETS, "group", "mixed", "to", "earliest");
 
         assertFalse(preview.contains("secret"), preview);
-        assertTrue(preview.contains("Reset 1 offset of group mixed"), preview);
-        assertTrue(preview.contains("leaves out 1 partition with no commit yet"), preview);
+        assertTrue(preview.contains("Reset 2 offsets of group mixed"), preview);
         assertTrue(preview(OFFSETS, "group", "mixed", "topic", "secret").contains("The group has no offsets there."));
     }
 

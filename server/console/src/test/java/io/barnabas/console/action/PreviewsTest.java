@@ -9,6 +9,7 @@ import io.barnabas.common.SchemaEncoder;
 import io.barnabas.common.SchemaEncoder.Encoded;
 import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeGroupsResponseData.DescribedGroupMember;
 import io.barnabas.common.message.IncrementalAlterConfigsRequestData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData;
 import io.barnabas.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
@@ -403,6 +404,7 @@ class PreviewsTest {
             retention.ms=-1        | retention.ms    | ''          | true  | deletes up to 1 message (about 1 kB) for good
             retention.ms=-1        | retention.ms    | 129600000   | true  | deletes up to 3 messages (about 3 kB)
             retention.ms=-1        | retention.ms    | 129600000   | true  | for ever 1 day 12 hours 7 days
+            retention.ms=-1        | retention.ms    | 1.5d        | true  | for ever 1 day 12 hours 7 days
             retention.ms=-1        | retention.ms    | 0           | true  | This deletes up to
             retention.ms=-1        | retention.ms    | 31536000000 | false | no messages that this deletes now
             retention.ms=-1        | retention.ms    | 9000000000000 | false | no messages that this deletes now
@@ -415,7 +417,7 @@ class PreviewsTest {
             cleanup.policy=compact | delete.retention.ms | 1000    | true  | 1 day 1 second
             cleanup.policy=delete  | delete.retention.ms | 1000    | false | 1 day 1 second
             cleanup.policy=compact | max.compaction.lag.ms | 60000 | true  | no limit 1 minute
-            min.insync.replicas=2  | min.insync.replicas | 3       | false | 2 3 1
+            min.insync.replicas=2  | min.insync.replicas | 3       | true  | replication factor is only 1
             min.insync.replicas=2  | min.insync.replicas | ''      | true  | 2 1 1
             retention.ms=-1        | unclean.leader.election.enable | TRUE | true | can lose
             unclean.leader.election.enable=true | unclean.leader.election.enable | false | false | true false false
@@ -479,6 +481,26 @@ class PreviewsTest {
         assertShows("It has up to 4 messages (about 4 kB)", preview("delete-topic"));
         topics.overrides.put("cleanup.policy", "compact");
         assertRefused("can only be emptied if", preview("empty-topic"));
+    }
+
+    @Test
+    void shouldNameTheGroupsThatReadADeletedTopic() {
+        Map<TopicPartition, Long> offsets = Map.of(new TopicPartition("orders", 0), 0L);
+        cluster.group("audit", 0, offsets)
+                .group("billing", 0, offsets, new DescribedGroupMember())
+                .group("secret", 0, offsets)
+                .group("idle", 0, Map.of());
+        denied.add("DESCRIBE GROUP secret");
+
+        assertShows("It is read by 2 groups: billing (1 member), audit.", preview("delete-topic"));
+    }
+
+    @Test
+    void shouldWarnIfASettingStopsWritesAtOnce() {
+        cluster.topic("orders", List.of(1, 2, 9));
+
+        assertWarns(false, preview("setting", "setting", "min.insync.replicas", "value", "2"));
+        assertShows("cannot write to 1 partition", preview("setting", "setting", "min.insync.replicas", "value", "3"));
     }
 
     @Test

@@ -70,7 +70,9 @@ class SecurityActionsTest {
     private static final Pattern TOKEN = Pattern.compile("name=\"token\" value=\"([^\"]+)\"");
     private static final String ALLOW_BROKERS = "Allow broker All Cluster kafka-cluster";
 
-    private final FakeCluster cluster = new FakeCluster(1);
+    private static final Set<String> SCRAM_USERS = Set.of("alice", "bob", "broker", "Broker", "spaced ");
+
+    private final FakeCluster cluster = new FakeCluster(1).topic("orders", List.of(1));
     private final Set<String> denied = new HashSet<>();
     private User user = FakeUser.without("alice", denied);
     private final List<String> audited = new ArrayList<>();
@@ -114,7 +116,7 @@ class SecurityActionsTest {
             String name = request.users().get(0).name();
             var result = new DescribeUserScramCredentialsResult()
                     .setUser(name)
-                    .setErrorCode((name.equals("new") ? Errors.RESOURCE_NOT_FOUND : Errors.NONE).code())
+                    .setErrorCode((SCRAM_USERS.contains(name) ? Errors.NONE : Errors.RESOURCE_NOT_FOUND).code())
                     .setCredentialInfos(List.of(new CredentialInfo()
                             .setMechanism(ScramMechanism.SCRAM_SHA_512.type())
                             .setIterations(8192)));
@@ -148,8 +150,9 @@ class SecurityActionsTest {
 
     /** @param query such as {@code user=bob&password=x} */
     private String preview(String action, String query) {
-        AclChanges ofAcls = new AclChanges(cluster.brokers, 1, new PooledAuthorizer(withAcls(), null), this::identity);
-        UserChanges ofUsers = new UserChanges(cluster.brokers, 1, cluster.metadata::image, this::identity);
+        PooledAuthorizer authorizer = new PooledAuthorizer(withAcls(), null);
+        AclChanges ofAcls = new AclChanges(cluster.brokers, 1, cluster.metadata::image, authorizer, this::identity);
+        UserChanges ofUsers = new UserChanges(cluster.brokers, 1, cluster.metadata::image, authorizer, this::identity);
         QuotaChanges ofQuotas = new QuotaChanges(cluster.brokers, 1, this::identity);
         Map<String, Action> actions = Map.of(
                 "acl", ofAcls::planCreation,
@@ -376,6 +379,65 @@ class SecurityActionsTest {
     })
     void shouldRefuseOnlyWhatIsWrongOrHarmsTheBrokers(String action, String query, String outcome) {
         assertOutcome(outcome, preview(action, query));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            acl   | add=producer&topic=orders&principal=ali*            | refused: would match nobody
+            acl   | add=producer&topic=orders&principal=User:ali*       | refused: would match nobody
+            acl   | add=producer&topic=orders&principal=User:           | refused: Enter the name of a user
+            acl   | add=producer&principal=user: bob\u00a0&topic=orders  | harmless: Allow User:bob as
+            acl   | add=producer&principal=User:spaced &topic=orders    | harmless: Allow User:spaced  as
+            acl   | add=producer&topic=orders&principal=Users:bob       | harmless: enter User:Users:bob
+            acl   | add=producer&topic=orders&principal=bop             | harmless: There is no SCRAM user
+            acl   | add=producer&principal=bob&topic=order              | harmless: There is no topic order yet
+            acl   | add=producer&principal=bob&topic=shop*              | harmless: no topic that begins with shop
+            acl   | add=producer&principal=bob&topic=orders,payments    | refused: No topic can match
+            acl   | add=producer&principal=bob&topic=.*                 | refused: No topic can match
+            acl   | add=producer&principal=old&topic=orders             | harmless: An existing ACL denies this
+            acl   | principal=bob&permission=Allow&operation=Alter&type=Cluster&name=orders | refused: has no name
+            acl   | principal=bob&permission=Allow&operation=CreateTokens&type=User&name=al | harmless: on User User:al
+            quota | user=User:bob&key=request_percentage&limit=50 %     | harmless: of user bob to 50
+            quota | user=bob &key=producer_byte_rate&limit=10 MB/s      | harmless: of user bob to 10,000,000
+            quota | user=stored &key=request_percentage&limit=50        | harmless: of user stored  to 50
+            quota | user=User:*&key=request_percentage&limit=50         | harmless: of default user to 50
+            quota | user=bop&key=request_percentage&limit=50            | harmless: There is no SCRAM user
+            quota | client-id= app &key=request_percentage&limit=50     | harmless: of client-id app to 50
+            quota | client-id=app-*&key=request_percentage&limit=50     | refused: would match nobody
+            quota | user=bob&key=producer_byte_rate&limit=50%           | refused: such as 10 MB/s
+            quota | user=bob&key=producer_byte_rate&limit=10 Mb/s       | refused: such as 10 MB/s
+            quota | user=bob&key=request_percentage&limit=10 MB         | refused: such as 50 %
+            user  | user=User:new &password=a&repeated=a&mechanism=SCRAM-SHA-256 | harmless: Create user new</h1>
+            user  | user=spaced &password=a&repeated=a                  | warned: password of spaced </h1>
+            user  | user=*&password=a&repeated=a&mechanism=SCRAM-SHA-256   | refused: stands for all users
+            user  | user=old&password=a&repeated=a&mechanism=SCRAM-SHA-256 | warned: 1 existing ACL: Deny User:old Write
+            user  | user=bob&password=a &repeated=a                     | refused: the same password twice
+            """)
+    void shouldStoreOnlyWhatHasAnEffectAndSayWhatIsInDoubt(String action, String query, String outcome) {
+        acls.add(acl("Deny old Write Topic ord*"));
+        store("user=stored ", "request_percentage", 20);
+
+        assertOutcome(outcome, preview(action, query));
+    }
+
+    @Test
+    void shouldDoubtNeitherWhatExistsNorWhatTheUserMayNotKnow() {
+        denied.add("DESCRIBE TOPIC secret");
+        String previews = preview("acl", "add=producer&principal=bob&topic=ord*")
+                + preview("acl", "add=producer&principal=*&topic=secret");
+        denied.add("DESCRIBE CLUSTER kafka-cluster");
+        previews += preview("quota", "user=bop&key=request_percentage&limit=50");
+
+        assertEquals(3, TOKEN.matcher(previews).results().count(), previews);
+        assertFalse(previews.contains("There is no"), previews);
+    }
+
+    @Test
+    void shouldAcceptTheNameOfAWildcardCertificate() {
+        assertEquals("CN=*.example.com", UserNames.literal("CN=*.example.com "));
     }
 
     @Test

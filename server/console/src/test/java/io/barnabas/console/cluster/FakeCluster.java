@@ -3,6 +3,7 @@ package io.barnabas.console.cluster;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
 import io.barnabas.common.message.DescribeAuditLogRequestData;
@@ -133,6 +134,21 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
                 .setTopicStates(List.of(
                         new UpdateMetadataTopicState().setTopicName(topic).setPartitionStates(partitions))));
         return this;
+    }
+
+    /** Gives a topic another id, as if it had been deleted and created again. Broker 1 leads its only partition. */
+    public void recreate(String topic) {
+        var partition = new UpdateMetadataPartitionState()
+                .setLeader(1)
+                .setReplicas(List.of(1))
+                .setIsr(List.of(1));
+        metadata.update(new UpdateMetadataRequestData()
+                .setControllerId(live.get(0).id())
+                .setLiveBrokers(live)
+                .setTopicStates(List.of(new UpdateMetadataTopicState()
+                        .setTopicName(topic)
+                        .setTopicId(new Uuid(7, 7))
+                        .setPartitionStates(List.of(partition)))));
     }
 
     /**

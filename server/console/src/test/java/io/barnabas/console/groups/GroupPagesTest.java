@@ -224,6 +224,8 @@ class GroupPagesTest {
         cluster.group("idle", 0, Map.of(READ, 1L));
         assertTrue(Html.of(group.show(Html.request("name", "idle"), user)).contains("/actions/offsets"));
         assertFalse(Html.of(group.show(Html.request("name", "billing"), user)).contains("/actions/offsets"));
+        String idle = Html.of(group.show(Html.request("name", "idle"), user));
+        assertTrue(idle.indexOf("id=\"live\"") < idle.indexOf("/actions/offsets"), "a refresh brings the form");
         GroupPage readOnly =
                 new GroupPage(cluster.groups, cluster.offsets, new History()::lagOf, false, 1, new Templates());
         assertFalse(Html.of(readOnly.show(Html.request("name", "idle"), user)).contains("/actions/offsets"));

@@ -95,6 +95,10 @@ final class Browser implements AutoCloseable {
         send("POST", session + "/url", Map.of("url", address));
     }
 
+    void back() throws IOException, InterruptedException {
+        send("POST", session + "/back", Map.of());
+    }
+
     /** Clicks the link or button with this text or ARIA label. It waits for it, because pages load and replace their parts. */
     void click(String label) {
         click(CONTENT, label);
