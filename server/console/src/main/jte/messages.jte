@@ -16,11 +16,16 @@
     @if(!page.isSingle())
       <nav class="choices" aria-label="Order">
         <a href="${page.form().from("").address()}" aria-current="${page.form().hasStart() || page.live() != null ? "false" : "true"}">Newest first</a>
-        <a href="${page.form().from("0").address()}" aria-current="${page.form().hasStart() ? "true" : "false"}">Oldest first</a>
+        <a href="${(page.form().time().isEmpty() ? page.form().from("0") : page.form()).address()}" aria-current="${page.form().hasStart() ? "true" : "false"}">Oldest first</a>
         @if(page.live() == null)
           <button form="search" name="tail" value="0" class="plain">Live tail</button>
         @endif
       </nav>
+    @endif
+  </div>
+  <div id="left-out">
+    @if(page.leftOut() != null)
+      <p>${page.leftOut().title()} <a href="${page.leftOut().address()}">Show them too</a></p>
     @endif
   </div>
   @if(page.live() != null)

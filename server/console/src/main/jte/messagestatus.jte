@@ -16,7 +16,7 @@
         <p><mark>The tail has stopped after ten minutes.</mark> <a href="${page.live().next()}">Continue from here</a></p>
       @elseif(page.live() != null)
         <p id="step" hx-get="${page.live().next()}" hx-trigger="${page.live().behind() > 0 ? "load delay:30ms, " : ""}every 1s, resume" hx-sync="this:drop"
-          hx-select="#rows > tr" hx-target="#rows" hx-swap="afterbegin" hx-select-oob="#status,#gaps:afterbegin">
+          hx-select="#rows > tr" hx-target="#rows" hx-swap="afterbegin" hx-select-oob="#status,#left-out,#gaps:afterbegin">
           <mark class="good running">Live</mark><mark class="halted">Stopped</mark><mark class="paused">Paused</mark>
           <%-- A busy tail is a step or two behind most of the time, and the text would flicker. --%>
           <span class="running">${page.live().behind() > 2_000 ? "Catching up: " + Format.count(page.live().behind()) + " behind." : "The newest 1,000 rows stay."}</span>
@@ -25,7 +25,7 @@
       @elseif(page.hasMoreSteps())
         <%-- The timer repeats a step that has failed. --%>
         <p id="step" class="search" hx-get="${progress.step()}" hx-trigger="load delay:200ms, every 2s, resume" hx-sync="this:drop" hx-select="#rows > tr"
-          hx-target="#rows" hx-swap="beforeend" hx-select-oob="#status,#more${progress.found() == 0 ? ",#fields" : ""}">
+          hx-target="#rows" hx-swap="beforeend" hx-select-oob="#status,#left-out,#more${progress.found() == 0 ? ",#fields" : ""}">
           @if(progress.left() > 0)
             <progress aria-label="Searched" value="${progress.searched()}" max="${progress.searched() + progress.left()}"></progress>
           @else
@@ -53,9 +53,6 @@
           @endif
           <small>${progress.note()}</small>
         </p>
-      @endif
-      @if(page.leftOut() != null)
-        <p>${page.leftOut().title()} <a href="${page.leftOut().address()}">Show them too</a></p>
       @endif
     </div>
   </div>

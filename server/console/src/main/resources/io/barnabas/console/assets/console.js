@@ -292,6 +292,14 @@ function holdTail(event) {
   if (event.detail.target === tailRows && isReadingTail()) event.preventDefault();
 }
 
+/** Takes the rows out of a step's response. htmx would search each of them for its attributes, and restyle it twice. */
+function addTailRows({ detail, defaultPrevented }) {
+  if (detail.target !== tailRows || !detail.shouldSwap || defaultPrevented) return;
+  const page = new DOMParser().parseFromString(detail.serverResponse, "text/html");
+  tailRows.prepend(...(page.getElementById("rows")?.children ?? []));
+  detail.serverResponse = page.body.innerHTML;
+}
+
 /** A name with its colon, a string, a number, or a constant. A line of a list can end within a string. */
 const JSON_TOKENS = /("(?:[^"\\]|\\.)*"?)(\s*:)?|(-?\d[\d.eE+-]*)|\b(?:true|false|null)\b/g;
 /** Of a text that gets colours. Each token becomes an element. */
@@ -533,6 +541,7 @@ document.getElementById("back")?.addEventListener("click", goBack);
 document.addEventListener("keydown", onKey);
 document.addEventListener("htmx:beforeRequest", holdTail);
 document.addEventListener("htmx:beforeSwap", holdTail);
+document.addEventListener("htmx:beforeSwap", addTailRows);
 document.addEventListener("htmx:beforeSwap", keepView);
 document.addEventListener("htmx:beforeSwap", keepFocus);
 document.addEventListener("htmx:afterSwap", onNewContent);

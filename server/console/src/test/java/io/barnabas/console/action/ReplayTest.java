@@ -223,6 +223,16 @@ class ReplayTest {
     }
 
     @Test
+    void shouldApplyATimeAfterOldestFirst() {
+        logs.append("dead", 0, -1, "early");
+        logs.append("dead", 0, -1, "late");
+
+        confirm(preview("offset=0&time=1970-01-01T00:00:00.001"));
+
+        assertEquals(List.of("0:late"), produced);
+    }
+
+    @Test
     void shouldNotGuessWhatIsCommittedBehindADamagedMarker() {
         inTransaction(0, 7, "aborted");
         RecordBatchBuilder marker = batch(1, null)
