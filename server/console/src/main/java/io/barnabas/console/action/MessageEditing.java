@@ -165,28 +165,7 @@ final class MessageEditing {
 
         Edits edits = new Edits();
         List<String> notes = new ArrayList<>();
-        Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
-        for (Part part : Part.values()) {
-            Encoded converted = convertPart(request, part, parts.get(part.noun), stored, target, notes);
-            if (converted != null) {
-                replace(part, converted, stored, false, target, edits);
-                edits.words.add("converted the " + part.noun + " to the schema of " + topic.name());
-                encoded.put(part, converted);
-                continue;
-            }
-            Encoded result = parts.containsKey(part.noun)
-                    ? editPart(request, part, parts.get(part.noun), target, notes)
-                    : fillPart(request, part, target, notes);
-            if (result != null) {
-                if (replace(part, result, stored, part.isIn(stored), target, edits)) {
-                    edits.words.add("edited the " + part.noun);
-                }
-                encoded.put(part, result.prefix().length == 0 ? null : result);
-            } else if (isNull(request, part) && part.isIn(stored)) {
-                edits.parts.put(part, Field.of(null));
-                edits.words.add("removed the " + part.noun);
-            }
-        }
+        Map<Part, Encoded> encoded = editKeyAndValue(request, stored, parts, target, edits, notes);
         editHeaders(request, stored, parts, edits);
         Message edited = edits.applyTo(stored);
         target.check(edited).forEach(encoded::putIfAbsent);
@@ -220,6 +199,40 @@ final class MessageEditing {
                         MessageSending.format(request, Part.KEY),
                         Part.VALUE,
                         MessageSending.format(request, Part.VALUE)));
+    }
+
+    /** Returns the key and the value that were encoded again; null for one without a schema. */
+    private static Map<Part, Encoded> editKeyAndValue(
+            Request request,
+            Message stored,
+            Map<String, StoredPart> parts,
+            Target target,
+            Edits edits,
+            List<String> notes) {
+        Map<Part, Encoded> encoded = new EnumMap<>(Part.class);
+        for (Part part : Part.values()) {
+            Encoded converted = convertPart(request, part, parts.get(part.noun), stored, target, notes);
+            if (converted != null) {
+                replace(part, converted, stored, false, target, edits);
+                edits.words.add("converted the " + part.noun + " to the schema of "
+                        + request.parameter("to").strip());
+                encoded.put(part, converted);
+                continue;
+            }
+            Encoded result = parts.containsKey(part.noun)
+                    ? editPart(request, part, parts.get(part.noun), target, notes)
+                    : fillPart(request, part, target, notes);
+            if (result != null) {
+                if (replace(part, result, stored, part.isIn(stored), target, edits)) {
+                    edits.words.add("edited the " + part.noun);
+                }
+                encoded.put(part, result.prefix().length == 0 ? null : result);
+            } else if (isNull(request, part) && part.isIn(stored)) {
+                edits.parts.put(part, Field.of(null));
+                edits.words.add("removed the " + part.noun);
+            }
+        }
+        return encoded;
     }
 
     private static boolean isNull(Request request, Part part) {
