@@ -8,7 +8,6 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.console.messages.MessageSearch.Fetched;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

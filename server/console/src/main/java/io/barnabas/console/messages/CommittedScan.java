@@ -5,7 +5,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.console.messages.MessageSearch.Fetched;
 import io.barnabas.console.page.Format;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -168,7 +168,7 @@ final class Download implements Body {
         long from = positions.get(partition);
         Extent extent = extents.get(partition);
         boolean isStable = from < extent.stable();
-        MessageSearch.Fetched fetched = search.fetch(topic, partition, from, FETCH_BYTES, isStable);
+        Fetched fetched = search.fetch(topic, partition, from, FETCH_BYTES, isStable);
         String problem = MessageSearch.problem(fetched, from, isStable);
         if (problem != null) {
             giveUp(partition, problem);

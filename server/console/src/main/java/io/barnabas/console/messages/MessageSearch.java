@@ -365,9 +365,6 @@ public final class MessageSearch {
         return offsets.mayBeRemote(new TopicPartition(topic, partition), offset);
     }
 
-    /** @param aborted the aborted transactions among the records. Only a fetch with {@code read_committed} has them */
-    record Fetched(Errors error, MemoryRecords records, long lastStableOffset, List<AbortedTransaction> aborted) {}
-
     /** Fetches a part of one partition. Returns null if its leader does not answer. */
     Fetched fetch(String topic, int partition, long offset, int maxBytes, boolean readCommitted) {
         Fetched first = fetchOnce(topic, partition, offset, maxBytes, readCommitted);

@@ -223,8 +223,7 @@ public final class MessagesPage implements Page {
         Messages page;
         try {
             boolean isSingle = request.isTrue(SINGLE);
-            Filter filter = (isSingle ? form.withoutSearch().withUncommitted() : form)
-                    .toFilter(schemas.forUser(user));
+            Filter filter = (isSingle ? form.withoutSearch().withUncommitted() : form).toFilter(schemas.forUser(user));
             Columns.check(form.columns());
             if (List.of(EXACT, JSON_LINES, CSV).contains(request.parameter(DOWNLOAD))) {
                 return download(request, form, filter, user);
@@ -378,7 +377,7 @@ public final class MessagesPage implements Page {
     }
 
     private static Tally withEarlierSteps(Request request, Tally step) {
-        Tally tally = checked(request.parameter(SEARCHED), Tally::parse);
+        Tally tally = SearchForm.checked(request.parameter(SEARCHED), Tally::parse);
         tally.add(step);
         return tally;
     }
@@ -560,7 +559,7 @@ public final class MessagesPage implements Page {
             Request request, SearchForm form, int maxPartitions, long otherwise, PartitionOffsets offsets) {
         String positions = request.parameter(AFTER) + request.parameter(BEFORE);
         if (!positions.isEmpty()) {
-            return checked(positions, Positions::parse);
+            return SearchForm.checked(positions, Positions::parse);
         }
         long first = count(request, FIRST);
         Map<Integer, Long> ranges = form.ranges().starts();
@@ -593,14 +592,6 @@ public final class MessagesPage implements Page {
 
     private static long count(Request request, String name) {
         return request.parameter(name).isEmpty() ? 0 : number(request.parameter(name), name, Long.MAX_VALUE / 2);
-    }
-
-    static <T> T checked(String parameter, Function<String, T> parser) {
-        try {
-            return parser.apply(parameter);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("The address of this page is damaged. Begin again.", e);
-        }
     }
 
     private static long number(String text, String name, long max) {

@@ -8,6 +8,7 @@ import java.text.ParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -110,7 +111,16 @@ public record SearchForm(
 
     /** @throws IllegalArgumentException with a sentence for the user if the parameter is wrong */
     OffsetRanges ranges() {
-        return MessagesPage.checked(range, OffsetRanges::parse);
+        return checked(range, OffsetRanges::parse);
+    }
+
+    /** Parses a parameter that the console itself has written into an address. */
+    static <T> T checked(String parameter, Function<String, T> parser) {
+        try {
+            return parser.apply(parameter);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("The address of this page is damaged. Begin again.", e);
+        }
     }
 
     /** The same search from another offset on, or back from the latest message if that is empty. */

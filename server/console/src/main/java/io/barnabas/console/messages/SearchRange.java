@@ -26,7 +26,7 @@ public record SearchRange(SortedMap<Integer, Long> starts, SortedMap<Integer, Lo
     public static SearchRange of(Request request, SearchForm form, PartitionOffsets offsets) {
         Map<Integer, Long> from = MessagesPage.start(request, form, Integer.MAX_VALUE, 0, offsets);
         String until = request.parameter(UNTIL);
-        Map<Integer, Long> to = until.isEmpty() ? form.ranges().ends() : MessagesPage.checked(until, Positions::parse);
+        Map<Integer, Long> to = until.isEmpty() ? form.ranges().ends() : SearchForm.checked(until, Positions::parse);
         List<TopicPartition> partitions = from.keySet().stream()
                 .map(partition -> new TopicPartition(form.topic(), partition))
                 .toList();
