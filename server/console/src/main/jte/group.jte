@@ -24,7 +24,7 @@
             <label>Partition <input name="partition" type="number" min="0" placeholder="all"></label>
             <label class="long">Continue with
               <select name="to">
-                <option value="">the time or offset that I enter</option>
+                <option value="">a time or an offset</option>
                 <option value="earliest">the oldest messages</option>
                 <option value="latest">new messages only</option>
               </select>

@@ -6,6 +6,7 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.TopicSettings;
+import io.barnabas.console.page.Format;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerClient;
@@ -139,8 +140,18 @@ public final class Checks {
                 "Not all brokers have confirmed the change yet, but it can still take effect. Look before you try again.";
             case TOPIC_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
                 "The console sends its requests as the brokers' own user, which lacks this permission. Add that user to super.users.";
-            default -> message == null || message.isEmpty() ? error.message() : message;
+            default -> message == null || message.isEmpty() ? error.message() : withoutJavaNames(message);
         };
+    }
+
+    /** Brokers reject a setting in the words of Apache Kafka, which name Java's classes and types. */
+    private static String withoutJavaNames(String message) {
+        return message.replaceFirst("^Invalid config value for resource ConfigResource\\(.*?\\): ", "")
+                .replace(
+                        "Not a number of type INT",
+                        "Enter a whole number up to " + Format.count(Integer.MAX_VALUE) + ".")
+                .replace("Not a number of type LONG", "Enter a whole number of up to 18 digits.")
+                .replace("Not a number of type DOUBLE", "Enter a number, such as 0.5.");
     }
 
     /** @param what the number's name in the error message, such as {@code partition} */

@@ -63,6 +63,14 @@ public record Lag(Long value, String text, boolean isComplete, String note) {
         if (known.getMax() < TimeUnit.SECONDS.toMillis(1)) {
             return complete ? new Lag(0L, "0 s", true, "") : UNKNOWN;
         }
-        return new Lag(known.getMax(), (complete ? "" : "at least ") + Format.duration(known.getMax()), complete, "");
+        return new Lag(known.getMax(), (complete ? "" : "at least ") + duration(known.getMax()), complete, "");
+    }
+
+    /** A few hours get a decimal, because whole hours would hide up to half of the lag. */
+    private static String duration(long ms) {
+        long tenths = ms / TimeUnit.MINUTES.toMillis(6);
+        return tenths > 10 && tenths < 100 && tenths % 10 != 0
+                ? tenths / 10 + "." + tenths % 10 + " h"
+                : Format.duration(ms);
     }
 }

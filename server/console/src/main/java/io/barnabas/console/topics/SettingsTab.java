@@ -50,8 +50,8 @@ public record SettingsTab(TopicSettings settings, Supplier<Map<String, String>> 
         /** The label of the field with the new value. */
         public String label() {
             return name().endsWith(".ms")
-                    ? "Milliseconds, or such as 7 days"
-                    : name().endsWith(".bytes") ? "Bytes, or such as 10 MB" : "New value";
+                    ? "For example 7 days, or milliseconds"
+                    : name().endsWith(".bytes") ? "For example 10 MB, or bytes" : "New value";
         }
     }
 

@@ -518,6 +518,11 @@ function forgetPost() {
   }
 }
 
+/** "Back" can restore a preview from the browser's cache. It would still say that nothing has changed, also after its confirmation. */
+function renewPreview({ persisted }) {
+  if (persisted && document.querySelector("[name=token]")) location.replace(location.href);
+}
+
 /** A choice that equals the system's theme is not stored, so that the page follows the system again. */
 function switchTheme() {
   const { style } = document.documentElement;
@@ -535,6 +540,7 @@ setUpZone();
 onNewContent();
 focusSortedColumn();
 forgetPost();
+addEventListener("pageshow", renewPreview);
 systemIsDark.addEventListener("change", redrawGraphs);
 document.getElementById("theme").addEventListener("click", switchTheme);
 document.getElementById("back")?.addEventListener("click", goBack);

@@ -3,6 +3,8 @@ package io.barnabas.console.action;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.barnabas.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,5 +31,17 @@ class AmountsTest {
     @ValueSource(strings = {"1,5 d", "1 000", "1 000 ms", "1d 12", "7M", "10 MB", "-1d", "d", "1.2.3s", "soon"})
     void shouldRefuseWhatItWouldHaveToGuess(String text) {
         assertThrows(ActionException.class, () -> Amounts.ofSetting("retention.ms", text));
+    }
+
+    @Test
+    void shouldExplainANumberThatTheBrokerRejects() {
+        String rejection = "Invalid value 10000000000 for configuration segment.bytes: ";
+
+        assertEquals(
+                rejection + "Enter a whole number up to 2,147,483,647.",
+                Checks.reason(
+                        Errors.INVALID_CONFIG.code(),
+                        "Invalid config value for resource ConfigResource(type=TOPIC, name='orders'): " + rejection
+                                + "Not a number of type INT"));
     }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class TimeLagsTest {
@@ -219,6 +220,18 @@ class TimeLagsTest {
                 .build());
 
         assertEquals(List.of(900L, 700L, 200L), List.of(lagMs(0), lagMs(1), lagMs(2)));
+    }
+
+    @Test
+    void shouldShowAFewHoursWithADecimal() {
+        GroupOffset offset = new GroupOffset(ORDERS, 0, 1);
+
+        assertEquals(
+                List.of("59 min", "1 h", "1.9 h", "3.5 h", "10 h"),
+                LongStream.of(59, 60, 119, 210, 630)
+                        .mapToObj(minutes -> Lag.time(List.of(offset), Map.of(offset, minutes * 60_000))
+                                .text())
+                        .toList());
     }
 
     @Test
