@@ -60,10 +60,9 @@
       @if(!page.withoutCommit().isEmpty())
         <p><mark>Incomplete</mark> ${page.withoutCommit()}</p>
       @endif
-      @if(page.lags() == null)
-        <p class="empty">The group also reads topics that you may not describe. The lag leaves them out, and there is no graph.</p>
-      @elseif(page.lags().names().isEmpty())
-        <p class="empty">There is no graph of this group yet. The ${History.GROUPS} groups that lag most get a value once a minute.</p>
+      <%-- One text for both causes, so that it does not tell whether the group reads hidden topics. --%>
+      @if(page.lags() == null || page.lags().names().isEmpty())
+        <p class="empty">There is no graph of this group yet. The ${History.GROUPS} groups that lag most get a value once a minute.@if(!frame.user().isAdministrator()) You need Describe on all topics of a group to see its graph.@endif</p>
       @else
         <%-- The id changes with each sample. Until then a refresh keeps the graph, and the values under the mouse. --%>
         <div id="lag-${page.lags().points().get(page.lags().points().size() - 1).timeMs()}" hx-preserve>

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.console.access.FakeUser;
+import io.barnabas.console.access.HttpLogins;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,23 @@ class LayoutTest {
 
         assertTrue(Html.of(behindProxy.render("error", frame, "")).contains("href=\"/kafka/oauth2/sign_out\""));
         assertFalse(Html.of(templates.render("error", frame, "")).contains("Sign out"));
+    }
+
+    @Test
+    void shouldAskABrowserToSignInOnAPageThatSaysNothingAboutTheCluster() {
+        var request = new Request(
+                "GET", "/", Map.of(), Map.of("Accept", "text/html")::get, InetAddress.getLoopbackAddress(), null);
+        List<Response> responses = new ArrayList<>();
+
+        new ErrorPages(1, templates)
+                .around((any, reply) -> reply.accept(HttpLogins.passwordRequired("Log in.")))
+                .handle(request, responses::add);
+
+        Response page = responses.get(0);
+        String html = Html.of(page);
+        assertEquals(401, page.status());
+        assertTrue(page.headers().containsKey("WWW-Authenticate"));
+        assertTrue(html.contains("<h1>Sign in to the console</h1>") && !html.contains("shop"), html);
     }
 
     private Response error(String accepted) {
