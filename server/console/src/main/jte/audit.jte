@@ -1,45 +1,55 @@
 @import io.barnabas.console.audit.AuditPage.Audit
+@import io.barnabas.console.audit.AuditPage.Query
 @import io.barnabas.console.page.Frame
+@import io.barnabas.feature.audit.AuditQuery
 @param Frame frame
 @param Audit page
+!{Query query = page.query();}
 @template.layout(frame = frame, content = @`
-  <section id="live" hx-get="/audit" hx-trigger="every 10s" hx-select="#live" hx-swap="outerHTML">
-    <h1>Audit log</h1>
-    @if(!page.logs().warnings().isEmpty())
-      <article class="problem">
-        <h2>Events may be missing</h2>
-        @for(var warning : page.logs().warnings())
-          <p>${warning}</p>
-        @endfor
-      </article>
-    @endif
-    @if(!page.logs().isOn())
-      <p class="empty">No broker reports an audit log. To record changes, denials and failed logins, set <code>barnabas.audit.log.dir</code> in <code>server.properties</code>.</p>
-    @elseif(!page.maySeeEntries())
-      <p class="empty">The audit log is on. Its entries are only for users with the permission Alter on the cluster.</p>
-    @else
-      <p>The audit log is on. These are the latest entries since each broker's start. The files in <code>barnabas.audit.log.dir</code> have the older ones.</p>
-      @for(var table : page.tables())
-        <h2>${table.file()}</h2>
+  <h1>Audit log</h1>
+  @if(!page.warnings().isEmpty())
+    <article class="problem">
+      <h2>Events may be missing</h2>
+      @for(var warning : page.warnings())
+        <p>${warning}</p>
+      @endfor
+    </article>
+  @endif
+  @if(!page.isOn())
+    <p class="empty">No broker reports an audit log. To record changes, denials and failed logins, set <code>barnabas.audit.log.dir</code> in <code>server.properties</code>.</p>
+  @elseif(!page.maySeeEntries())
+    <p class="empty">The audit log is on. Its entries are only for users with the permission Alter on the cluster.</p>
+  @else
+    <form role="search" aria-label="Audit log" action="/audit">
+      <input type="search" name="search" value="${query.search()}" maxlength="${AuditQuery.MAX_SEARCH_CHARS}" placeholder="User, topic, operation or date" aria-label="User, topic, operation or date">
+      <input type="hidden" name="kind" value="${query.kind()}">
+      <button class="plain">Search</button>
+    </form>
+    <nav class="choices" aria-label="Kind">
+      <a href="${query.newest("")}" aria-current="${query.kind().isEmpty() ? "true" : "false"}">All</a>
+      <a href="${query.newest("changes")}" aria-current="${query.kind().equals("changes") ? "true" : "false"}">Changes</a>
+      <a href="${query.newest("refusals")}" aria-current="${query.kind().equals("refusals") ? "true" : "false"}">Refusals</a>
+    </nav>
+    <section id="entries">
+      @if(page.rows().isEmpty())
+        <p class="empty">No entry was found.</p>
+      @else
         <table class="wide audit">
-          <thead><tr><th class="utc">Time (UTC)</th><th class="number">Broker</th><th>User</th><th>Address</th><th>Operation</th><th>Resource</th><th>Result</th><th class="number">Count</th><th>Details</th></tr></thead>
+          <thead><tr><th class="utc">Time (UTC)</th><th>User</th><th>Operation</th><th>Resource</th><th>Result</th><th>Details</th><th class="number">Broker</th></tr></thead>
           <tbody>
-          @for(var row : table.rows())
-            <tr>
-              <td class="short"><time class="utc" datetime="${row.get("time")}">${row.time()}</time></td>
-              <td class="number">${row.get("broker")}</td>
-              <td class="text">${row.get("user")}</td>
-              <td>${row.get("address")}</td>
-              <td>${row.get("operation")}</td>
-              <td class="text"><small>${row.get("resourceType")}</small> ${row.get("resource")}</td>
-              <td><mark class="${row.get("result").equals("OK") ? "good" : "bad"}">${row.get("result")}</mark></td>
-              <td class="number">${row.get("count")}</td>
-              <td class="text"><small>${row.details()}</small></td>
-            </tr>
+          @for(var row : page.rows())
+            @template.auditrow(row = row)
           @endfor
           </tbody>
         </table>
-      @endfor
+      @endif
+    </section>
+    @if(page.older() != null || !query.before().isEmpty())
+      <p class="paging">
+        @if(!query.before().isEmpty())<a class="button" href="${query.newest(query.kind())}">Newest</a>@endif
+        @if(page.older() != null)<a class="button" href="${page.older()}">Older</a>@endif
+      </p>
     @endif
-  </section>
+    <p><small>A search finds the entries that have all its words, such as <code>delete orders</code>. Write <code>"orders"</code> for a whole name, and <code>2026-01-31</code> for a day in UTC.</small></p>
+  @endif
 `)

@@ -41,6 +41,9 @@ public final class AuditLogs {
             if (file.problem() != null) {
                 warn(brokerId, "Broker " + brokerId + " cannot write " + file.name() + ": " + file.problem() + ".");
             }
+            if (file.searchProblem() != null) {
+                warn(brokerId, "Broker " + brokerId + " has not searched all lines. " + file.searchProblem() + ".");
+            }
             if (file.lostLines() > 0) {
                 warn(
                         brokerId,

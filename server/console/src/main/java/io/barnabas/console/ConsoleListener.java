@@ -203,7 +203,8 @@ public final class ConsoleListener implements HttpListener {
                 .pages());
         pages.put(Section.GROUPS.path(), new GroupsPage(groups, offsets, broker.brokerId(), templates));
         pages.put(Section.SEARCH.path(), new SearchPage(metadata, groups, broker.brokerId(), templates));
-        pages.put(Section.AUDIT.path(), new AuditPage(brokers, metadata, broker.brokerId(), templates));
+        BrokerClient forAudit = closeLater(broker.broker().newClient("console", AuditPage.TIMEOUT_MS));
+        pages.put(Section.AUDIT.path(), new AuditPage(forAudit, metadata, broker.brokerId(), templates));
         pages.put(
                 GroupPage.PATH, new GroupPage(groups, offsets, history::lagOf, actions, broker.brokerId(), templates));
         pages.put(Section.ACTIONS.path(), new ActionsPage(broker.brokerId(), templates));

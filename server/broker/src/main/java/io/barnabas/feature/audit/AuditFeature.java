@@ -11,7 +11,6 @@ import io.barnabas.server.handler.Permissions;
 import io.barnabas.server.handler.PrivateHandler;
 import io.barnabas.server.handler.RequestHandler;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** Serves DescribeAuditLog. The log itself is no {@link Feature}, because it must stay open until every request has ended. */
 public final class AuditFeature implements Feature {
@@ -29,7 +28,7 @@ public final class AuditFeature implements Feature {
                     // The lines name all users and resources, so they are for those who may grant any permission.
                     Permissions.requireCluster(
                             context, request.includeLines() ? AclOperation.ALTER : AclOperation.DESCRIBE);
-                    return CompletableFuture.completedFuture(auditor.describe(request.includeLines()));
+                    return auditor.describe(request);
                 },
                 (error, message) -> new DescribeAuditLogResponseData().setErrorCode(error.code())));
     }

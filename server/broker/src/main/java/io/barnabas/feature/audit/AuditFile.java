@@ -7,7 +7,6 @@ import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,12 +17,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One file of the audit log, with its own queue. Only {@link #write} touches the disk, and one thread calls it. Otherwise thread-safe. */
+/** One file of the audit log, with its own queue. Only {@link #write} and {@link #search} touch the disk. Thread-safe, but only one thread may write. */
 final class AuditFile {
     private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
 
     private static final int MAX_BATCH_BYTES = 256 * 1024;
-    private static final int MAX_LATEST_BYTES = 32 * 1024;
     private static final long HANGING_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final RollingFile file;
@@ -41,12 +39,6 @@ final class AuditFile {
 
     @GuardedBy("this")
     private long progressNs;
-
-    @GuardedBy("this")
-    private final Deque<byte[]> latest = new ArrayDeque<>();
-
-    @GuardedBy("this")
-    private int latestBytes;
 
     @GuardedBy("this")
     private @Nullable String failure;
@@ -84,11 +76,6 @@ final class AuditFile {
         byte[] line = entry.toJson(timeMs, brokerId, count);
         queue.add(line);
         queuedBytes += line.length;
-        latest.add(line);
-        latestBytes += line.length;
-        while (latestBytes > MAX_LATEST_BYTES && latest.size() > 1) {
-            latestBytes -= latest.remove().length;
-        }
         return line.length;
     }
 
@@ -154,16 +141,20 @@ final class AuditFile {
         return previous;
     }
 
-    synchronized DescribedAuditFile describe(boolean includeLines) {
+    synchronized DescribedAuditFile describe() {
         boolean hangs = failure == null && !queue.isEmpty() && time.nanoseconds() - progressNs > HANGING_NS;
-        ByteBuffer lines = ByteBuffer.allocate(includeLines ? latestBytes + latest.size() : 0);
-        if (includeLines) {
-            latest.forEach(line -> lines.put(line).put((byte) '\n'));
-        }
         return new DescribedAuditFile()
                 .setName(name())
                 .setLostLines(lost.count())
-                .setProblem(hangs ? "The disk does not respond" : failure)
-                .setLines(lines.array());
+                .setProblem(hangs ? "The disk does not respond" : failure);
+    }
+
+    /** The description with the newest lines that match. */
+    DescribedAuditFile search(AuditQuery query) {
+        List<byte[]> queued;
+        synchronized (this) {
+            queued = List.copyOf(queue);
+        }
+        return new FileSearch(query, time).run(queued, file.parts(), describe());
     }
 }

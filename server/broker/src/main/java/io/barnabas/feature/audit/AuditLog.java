@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The files of the audit log. Each has its own queue and its own space on the disk, so a flood in one displaces nothing in another.
- * Thread-safe, and only {@link #open} and {@link #close} wait for the disk.
+ * Thread-safe, and only {@link #open}, {@link #search} and {@link #close} wait for the disk.
  *
  * <ul>
  *   <li>{@code changes.log} has the changes that may have taken effect.
@@ -202,10 +202,18 @@ final class AuditLog {
         renewQuotasIfDue();
     }
 
-    DescribeAuditLogResponseData describe(boolean includeLines) {
+    DescribeAuditLogResponseData describe() {
         return new DescribeAuditLogResponseData()
-                .setFiles(
-                        files.stream().map(file -> file.describe(includeLines)).toList());
+                .setFiles(files.stream().map(AuditFile::describe).toList());
+    }
+
+    /** @param names the files to search; empty for all */
+    DescribeAuditLogResponseData search(AuditQuery query, List<String> names) {
+        return new DescribeAuditLogResponseData()
+                .setFiles(files.stream()
+                        .map(file ->
+                                names.isEmpty() || names.contains(file.name()) ? file.search(query) : file.describe())
+                        .toList());
     }
 
     /** Writes all that waits, and stops the writer. It gives up on a disk that hangs. */

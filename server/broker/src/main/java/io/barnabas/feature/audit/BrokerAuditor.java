@@ -3,7 +3,9 @@ package io.barnabas.feature.audit;
 import io.barnabas.common.Time;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.concurrent.DaemonThreads;
 import io.barnabas.common.message.ApiMessages;
+import io.barnabas.common.message.DescribeAuditLogRequestData;
 import io.barnabas.common.message.DescribeAuditLogResponseData;
 import io.barnabas.common.message.OffsetCommitRequestData;
 import io.barnabas.common.message.TxnOffsetCommitRequestData;
@@ -25,7 +27,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +42,12 @@ public final class BrokerAuditor implements Auditor {
 
     /** The end of the client id with which transaction coordinators send markers, ours and Apache's. */
     private static final String MARKER_SENDER = "-txn-marker-sender";
+
+    private static final int MAX_WAITING_SEARCHES = 4;
+    private static final long IDLE_S = 30;
+
+    /** Not the writer's thread, because a search must not delay the lines. */
+    private final ExecutorService searches = DaemonThreads.pool("audit-search", 1, MAX_WAITING_SEARCHES, IDLE_S);
 
     private final AuditLog log;
     private final String interBrokerListener;
@@ -150,14 +161,25 @@ public final class BrokerAuditor implements Auditor {
     }
 
     @Override
-    public DescribeAuditLogResponseData describe(boolean includeLines) {
-        return log.describe(includeLines);
+    public CompletableFuture<DescribeAuditLogResponseData> describe(DescribeAuditLogRequestData request) {
+        if (!request.includeLines()) {
+            return CompletableFuture.completedFuture(log.describe());
+        }
+        AuditQuery query = new AuditQuery(request);
+        try {
+            return CompletableFuture.supplyAsync(() -> log.search(query, request.searchedFiles()), searches);
+        } catch (RejectedExecutionException e) {
+            DescribeAuditLogResponseData response = log.describe();
+            response.files().get(0).setSearchProblem("Other searches are running, or the disk hangs. Try again later");
+            return CompletableFuture.completedFuture(response);
+        }
     }
 
     /** Adds the requests that have not ended, because they may have made their changes, and closes the log. Waits for the disk. */
     @Override
     public void close() {
         pending.keySet().forEach(context -> onResponse(context, null));
+        searches.shutdownNow();
         log.close();
     }
 }

@@ -91,7 +91,7 @@ record Entry(String type, Actor actor, Subject subject, String result, Map<Strin
      */
     byte[] toJson(long timeMs, int brokerId, long count) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("time", TIME.format(Instant.ofEpochMilli(timeMs)));
+        json.put("time", formatTime(timeMs));
         json.put("broker", brokerId);
         json.put("type", type);
         json.put("user", actor.user());
@@ -109,6 +109,19 @@ record Entry(String type, Actor actor, Subject subject, String result, Map<Strin
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Encodes a text as a line has it, with its quotes. */
+    static String toJson(String text) {
+        try {
+            return JSON.writeValueAsString(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String formatTime(long timeMs) {
+        return TIME.format(Instant.ofEpochMilli(timeMs));
     }
 
     /** Copies details until {@link #MAX_DETAIL_CHARS} are used. */

@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * A file of lines and its predecessors {@code NAME.1} to {@code NAME.9}, which only their owner may read. Not thread-safe.
@@ -111,6 +112,11 @@ final class RollingFile {
         for (int number = free; number > 0; number--) {
             Files.move(part(number - 1), part(number), StandardCopyOption.REPLACE_EXISTING);
         }
+    }
+
+    /** The paths that the parts can have, the newest first. Any thread may call this. */
+    List<Path> parts() {
+        return IntStream.range(0, PARTS).mapToObj(this::part).toList();
     }
 
     private Path part(int number) {

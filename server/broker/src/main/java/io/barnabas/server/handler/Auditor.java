@@ -1,6 +1,7 @@
 package io.barnabas.server.handler;
 
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeAuditLogRequestData;
 import io.barnabas.common.message.DescribeAuditLogResponseData;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
@@ -8,6 +9,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.security.AuthorizableRequest;
 import io.barnabas.server.security.Authorizer;
 import java.net.InetAddress;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,9 +62,9 @@ public interface Auditor {
      */
     default void onConsoleAction(AuthorizableRequest user, Subject subject, String action, Outcome outcome) {}
 
-    /** The state of the audit log, for DescribeAuditLog. */
-    default DescribeAuditLogResponseData describe(boolean includeLines) {
-        return new DescribeAuditLogResponseData();
+    /** The state of the audit log and the requested lines. It throws an ApiException if the request is invalid. */
+    default CompletableFuture<DescribeAuditLogResponseData> describe(DescribeAuditLogRequestData request) {
+        return CompletableFuture.completedFuture(new DescribeAuditLogResponseData());
     }
 
     /** Writes the remaining entries. Unlike the other methods, it may wait for some seconds. */

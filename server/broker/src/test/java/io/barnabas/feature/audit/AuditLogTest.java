@@ -246,9 +246,7 @@ class AuditLogTest {
         deleteGroup("alice", "wanted", Errors.NONE);
         log.time.pass(11, TimeUnit.SECONDS);
 
-        assertEquals(
-                "The disk does not respond",
-                log.auditor.describe(false).files().get(0).problem());
+        assertEquals("The disk does not respond", log.problem());
         assertTrue(log.entries(CHANGES, "resource").contains("wanted"));
         assertEquals(0, log.lost(CHANGES));
         for (String file : List.of(OVERFLOW, REFUSALS)) {
@@ -263,12 +261,12 @@ class AuditLogTest {
         Files.createDirectory(log.dir.resolve(CHANGES));
         deleteGroup("alice", "g", Errors.NONE);
         log.write();
-        assertNotNull(log.auditor.describe(false).files().get(0).problem());
+        assertNotNull(log.problem());
 
         Files.delete(log.dir.resolve(CHANGES));
 
         assertEquals(List.of("g"), log.entries(CHANGES, "resource"));
-        assertNull(log.auditor.describe(false).files().get(0).problem());
+        assertNull(log.problem());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.common.Json;
 import io.barnabas.common.ManualLoop;
 import io.barnabas.common.ManualTime;
+import io.barnabas.common.message.DescribeAuditLogRequestData;
 import io.barnabas.common.metrics.Meter;
 import io.barnabas.common.metrics.MetricName;
 import io.barnabas.common.metrics.Metrics;
@@ -83,6 +84,12 @@ public final class TestAuditor {
                         .map(field -> String.valueOf(json.get(field)))
                         .collect(Collectors.joining(" ")))
                 .toList();
+    }
+
+    /** Why {@code changes.log} cannot be written; null if it can. */
+    String problem() {
+        var state = auditor.describe(new DescribeAuditLogRequestData()).join();
+        return state.files().get(0).problem();
     }
 
     public long lost(String file) {

@@ -68,7 +68,7 @@ class ConsolePagesIT {
     private static final String HOSTILE = "'\"><i id=injected>&amp;" + "W".repeat(80);
 
     /** Returns the faults of the page. It stops the live parts, which would change the page under axe-core. */
-    private static final String CHECK =
+    static final String CHECK =
             """
             document.addEventListener("htmx:beforeSwap", (event) => event.preventDefault());
             const faults = [];
