@@ -55,8 +55,9 @@ final class RestSource implements JsonSource {
                 return json;
             }
             String message = JsonValues.text(JsonValues.object(json), "message");
-            if (!message.isEmpty()) {
-                String refusal = name + " refuses the request: " + message;
+            String code = JsonValues.text(JsonValues.object(json), "error_code");
+            if (!message.isEmpty() || !code.isEmpty()) {
+                String refusal = name + " refuses the request: " + (message.isEmpty() ? "error " + code : message);
                 if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
                     throw new NotFoundException(refusal);
                 }

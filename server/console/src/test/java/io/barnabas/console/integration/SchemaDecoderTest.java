@@ -1,8 +1,10 @@
 package io.barnabas.console.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
@@ -11,6 +13,7 @@ import io.barnabas.common.security.tls.TestCertificates;
 import io.barnabas.common.security.tls.TestCertificates.Format;
 import io.barnabas.common.security.tls.TlsConfig;
 import io.barnabas.common.security.tls.TlsContext;
+import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.integration.SchemaDecoder.Decoded;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.storage.validation.SchemaId;
@@ -22,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLParameters;
@@ -44,6 +48,29 @@ class SchemaDecoderTest {
         assertNull(decoder.decode("s", NO_HEADER, new byte[] {0, 0, 0, 1}));
         assertNull(decoder.decode("s", NO_HEADER, new byte[] {1, 0, 0, 1, 2}));
         assertNull(SchemaDecoder.NONE.decode("s", NO_HEADER, WITH_SCHEMA));
+    }
+
+    @Test
+    void shouldNotTakeAnUnknownIdWithoutAMessageForAnOutage() throws IOException {
+        HttpServer registry = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        registry.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(404, 0);
+            exchange.getResponseBody().write("{\"error_code\": 40403}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        registry.start();
+        try {
+            String url = "http://127.0.0.1:" + registry.getAddress().getPort();
+            var config = KafkaConfig.of(Map.of("zookeeper.connect", "zk:2181", "confluent.schema.registry.url", url));
+            SchemaDecoder decoder = SchemaDecoder.of(config, topic -> true, time);
+
+            decoder.forUser(FakeUser.without("tina", Set.of("ALTER CLUSTER kafka-cluster")))
+                    .decode("s", NO_HEADER, WITH_SCHEMA);
+
+            assertFalse(decoder.isRegistryDown());
+        } finally {
+            registry.stop(0);
+        }
     }
 
     @Test
