@@ -7,42 +7,41 @@
 !{boolean share = page.type().equals("share");}
 !{boolean hasTargets = page.type().equals("consumer");}
 @template.layout(frame = frame, content = @`
-  <div class="title">
-    <h1>${share ? "Share" : "Consumer"} group ${page.id()}</h1>
-    @if(!page.resetTopics().isEmpty())
-      <details class="form">
-        <summary>Reset offsets</summary>
-        <form action="/actions/offsets">
-          <input type="hidden" name="group" value="${page.id()}">
-          <label>Topic <input name="topic" list="topics" placeholder="all"></label>
-          <datalist id="topics">
-            @for(var topic : page.resetTopics())
-              <option value="${topic}"></option>
-            @endfor
-          </datalist>
-          <label>Partition <input name="partition" type="number" min="0" placeholder="all"></label>
-          <label class="long">Continue with
-            <select name="to">
-              <option value="earliest">the oldest messages</option>
-              <option value="latest">new messages only</option>
-              <option value="time">the messages since the time</option>
-              <option value="offset">the offset</option>
-            </select>
-          </label>
-          <label class="long"><span class="utc">Time (UTC)</span> <input name="time" type="datetime-local" step="1"></label>
-          <label>Offset <input name="offset" type="number" min="0"></label>
-          <button>Preview</button>
-        </form>
-      </details>
-    @endif
-    @if(page.canBeDeleted())
-      <form action="/actions/delete-group">
-        <input type="hidden" name="group" value="${page.id()}">
-        <button class="destructive" aria-label="Delete the group">Delete</button>
-      </form>
-    @endif
-  </div>
   <section id="live" hx-get="${page.address()}" hx-trigger="every 5s" hx-select="#live" hx-swap="outerHTML">
+    <div class="title">
+      <h1>${share ? "Share" : "Consumer"} group ${page.id()}</h1>
+      @if(!page.resetTopics().isEmpty())
+        <details class="form" id="reset" hx-preserve>
+          <summary>Reset offsets</summary>
+          <form action="/actions/offsets">
+            <input type="hidden" name="group" value="${page.id()}">
+            <label>Topic <input name="topic" list="topics" placeholder="all"></label>
+            <datalist id="topics">
+              @for(var topic : page.resetTopics())
+                <option value="${topic}"></option>
+              @endfor
+            </datalist>
+            <label>Partition <input name="partition" type="number" min="0" placeholder="all"></label>
+            <label class="long">Continue with
+              <select name="to">
+                <option value="">a time or an offset</option>
+                <option value="earliest">the oldest messages</option>
+                <option value="latest">new messages only</option>
+              </select>
+            </label>
+            <label class="long"><span class="utc">Time (UTC)</span> <input name="time" type="datetime-local" step="1"></label>
+            <label>Offset <input name="offset" type="number" min="0"></label>
+            <button>Preview</button>
+          </form>
+        </details>
+      @endif
+      @if(page.canBeDeleted())
+        <form action="/actions/delete-group">
+          <input type="hidden" name="group" value="${page.id()}">
+          <button class="destructive" aria-label="Delete the group">Delete</button>
+        </form>
+      @endif
+    </div>
     @if(!page.explanation().isEmpty())
       <p>${page.explanation()}</p>
     @endif
@@ -61,8 +60,9 @@
       @if(!page.withoutCommit().isEmpty())
         <p><mark>Incomplete</mark> ${page.withoutCommit()}</p>
       @endif
-      @if(page.lags().names().isEmpty())
-        <p class="empty">There is no graph of this group yet. The ${History.GROUPS} groups that lag most get a value once a minute.</p>
+      <%-- One text for both causes, so that it does not tell whether the group reads hidden topics. --%>
+      @if(page.lags() == null || page.lags().names().isEmpty())
+        <p class="empty">There is no graph of this group yet. The ${History.GROUPS} groups that lag most get a value once a minute.@if(!frame.user().isAdministrator()) You need Describe on all topics of a group to see its graph.@endif</p>
       @else
         <%-- The id changes with each sample. Until then a refresh keeps the graph, and the values under the mouse. --%>
         <div id="lag-${page.lags().points().get(page.lags().points().size() - 1).timeMs()}" hx-preserve>

@@ -51,7 +51,7 @@ final class TopicCreation implements Action {
             result.configs().forEach(setting -> effective.put(setting.name(), setting.value()));
         }
         String retention = SettingText.retention(effective);
-        if (retention != null) {
+        if (retention != null && user.maySee(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic.name())) {
             notes.add("Retention: " + retention + ".");
         }
         if (result.replicationFactor() == 1) {
@@ -61,6 +61,7 @@ final class TopicCreation implements Action {
         return new ActionPlan(
                 Subject.of(ApiKeys.CREATE_TOPICS, ResourceType.TOPIC, topic.name()),
                 "Create topic " + topic.name(),
+                SettingEffect.aboveReplicas(effective, result.replicationFactor()),
                 notes,
                 topic.configs().isEmpty() ? List.of() : List.of("Setting", "Value"),
                 topic.configs().stream()
@@ -90,11 +91,16 @@ final class TopicCreation implements Action {
                 .forEach(line -> {
                     int separator = line.indexOf('=');
                     if (separator < 1) {
-                        throw new ActionException("Enter each setting on a line of its own: retention.ms=86400000");
+                        throw new ActionException("Enter each setting on a line of its own: retention.ms=7 days");
+                    }
+                    String name = line.substring(0, separator).strip();
+                    if (settings.stream().anyMatch(setting -> setting.name().equals(name))) {
+                        throw new ActionException("The setting " + name + " is on two lines. Remove one of them.");
                     }
                     settings.add(new CreatableTopicConfig()
-                            .setName(line.substring(0, separator).strip())
-                            .setValue(line.substring(separator + 1).strip()));
+                            .setName(name)
+                            .setValue(Amounts.ofSetting(
+                                    name, line.substring(separator + 1).strip())));
                 });
         return new CreatableTopic()
                 .setName(request.parameter("name").strip())
@@ -125,12 +131,12 @@ final class TopicCreation implements Action {
                 MAX_VERSION,
                 (CreateTopicsResponseData read) -> read));
         if (response == null) {
-            throw new ActionException(
+            throw new UnknownOutcomeException(
                     "The controller does not answer. Look whether the topic exists before you try again.");
         }
         CreatableTopicResult result = response.topics().get(0);
         if (result.errorCode() == Errors.REQUEST_TIMED_OUT.code()) {
-            throw new ActionException("The topic exists, but some of its partitions have no leaders yet.");
+            throw new UnknownOutcomeException("The topic exists, but some of its partitions have no leaders yet.");
         }
         // The controller's message names the other topic, which the user may not be allowed to describe.
         if (result.errorCode() == Errors.INVALID_TOPIC_EXCEPTION.code()

@@ -49,7 +49,9 @@ public record SettingsTab(TopicSettings settings, Supplier<Map<String, String>> 
 
         /** The label of the field with the new value. */
         public String label() {
-            return name().endsWith(".ms") ? "In milliseconds" : name().endsWith(".bytes") ? "In bytes" : "New value";
+            return name().endsWith(".ms")
+                    ? "For example 7 days, or milliseconds"
+                    : name().endsWith(".bytes") ? "For example 10 MB, or bytes" : "New value";
         }
     }
 

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.console.access.FakeUser;
+import io.barnabas.console.access.HttpLogins;
 import io.barnabas.http.Request;
 import io.barnabas.http.Response;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -44,10 +47,27 @@ class LayoutTest {
         assertFalse(Html.of(templates.render("error", frame, "")).contains("Sign out"));
     }
 
+    @Test
+    void shouldAskABrowserToSignInOnAPageThatSaysNothingAboutTheCluster() {
+        var request = new Request(
+                "GET", "/", Map.of(), Map.of("Accept", "text/html")::get, InetAddress.getLoopbackAddress(), null);
+        List<Response> responses = new ArrayList<>();
+
+        new ErrorPages(1, templates)
+                .around((any, reply) -> reply.accept(HttpLogins.passwordRequired("Log in.")))
+                .handle(request, responses::add);
+
+        Response page = responses.get(0);
+        String html = Html.of(page);
+        assertEquals(401, page.status());
+        assertTrue(page.headers().containsKey("WWW-Authenticate"));
+        assertTrue(html.contains("<h1>Sign in to the console</h1>") && !html.contains("shop"), html);
+    }
+
     private Response error(String accepted) {
         var request = new Request(
                 "GET", "/topic", Map.of(), Map.of("Accept", accepted)::get, InetAddress.getLoopbackAddress(), null);
-        return new ErrorPages((any, user) -> Response.text(404, "There is no topic <b>."), 1, templates)
-                .show(request, FakeUser.without("alice", Set.of()));
+        return new ErrorPages(1, templates)
+                .inLayout(Response.text(404, "There is no topic <b>."), request, FakeUser.without("alice", Set.of()));
     }
 }
