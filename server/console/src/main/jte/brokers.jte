@@ -28,7 +28,7 @@
         <tr id="broker-${broker.id()}">
           <td class="short" rowspan="${broker.problems().isEmpty() ? 1 : 2}">
             <strong>${broker.id()}</strong> @if(!broker.role().isEmpty())<mark class="neutral">${broker.role()}</mark>@endif
-            @if(page.balancer().drained().contains(broker.id()))<mark>drained</mark>@endif
+            @if(page.balancer().drained().contains(broker.id()))<mark class="${broker.load().replicas() == 0 ? "good" : null}">${broker.load().replicas() == 0 ? "drained" : "draining"}</mark>@endif
             @if(page.balancer().demoted().contains(broker.id()))<mark>demoted</mark>@endif
             @if(!broker.isRunning())
               <mark class="bad">not running</mark>
@@ -99,7 +99,7 @@
     @elseif(page.moveCount() == 0)
       <p class="empty">No partition moves to other brokers.</p>
     @else
-      <p>${Format.count(page.moveCount())} partitions move to other brokers.</p>
+      <p>Moving to other brokers: ${Format.count(page.moveCount(), "partition")}.@if(page.moves().size() < page.moveCount()) The table has ${page.moves().size()} of them.@endif</p>
       <table>
         <thead><tr><th>Partition</th><th>To broker</th><th>From broker</th><th>Copied</th></tr></thead>
         <tbody>

@@ -19,7 +19,9 @@ import java.util.zip.GZIPOutputStream;
 
 /** The format of summaries, indexes and plans: JSON in gzip, whose checksum and length reveal damage. {@code zcat} shows it. */
 final class GzipJson {
-    private static final int VERSION = 1;
+    /** Version 2 adds fields, which are null or 0 in version 1. Readers reject a field that they do not know. */
+    private static final int VERSION = 2;
+
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
             .disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)
@@ -43,7 +45,11 @@ final class GzipJson {
         return bytes.toByteArray();
     }
 
-    /** @throws UnusableException if the bytes are not those of {@link #encode} for this type */
+    /**
+     * Decodes a value. With the type {@link Void}, it only checks the version and the checksum.
+     *
+     * @throws UnusableException if the bytes are not those of {@link #encode} for this type
+     */
     static <T> T decode(String name, byte[] bytes, Class<T> type) {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes));
                 JsonParser parser = JSON.createParser(in)) {
@@ -53,11 +59,11 @@ final class GzipJson {
                 in.transferTo(OutputStream.nullOutputStream());
                 throw new UnusableException(new NewerFormatException(name, version));
             }
-            if (version != VERSION) {
-                throw new UnusableException(name, "it does not have version " + VERSION + " of the format");
+            if (version < 1) {
+                throw new UnusableException(name, "it does not begin with the version of its format");
             }
             parser.nextToken();
-            T value = JSON.readValue(parser, type);
+            T value = type == Void.class ? null : JSON.readValue(parser, type);
             // The checksum is verified only at the end of the stream.
             in.transferTo(OutputStream.nullOutputStream());
             return value;

@@ -10,12 +10,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -28,14 +30,45 @@ final class RestorePoint {
     private final BackupStore store;
     private final List<Run> runs;
     private final long untilMs;
-    private final SortedMap<String, Growing> topics = new TreeMap<>();
+    private final Map<String, Growing> topics = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
+
+    /** The keys of the damaged objects that are left out. */
+    private final Set<String> lost = new HashSet<>();
 
     /** The run that decides which topics there are. */
     private final Run main;
 
+    /** The runs that ended after the point in time. */
+    private final List<Run> laterRuns;
+
     /** The id of the newest run that supplies records. */
     private String newestUsed;
+
+    private Inconsistency inconsistency;
+
+    /**
+     * A topic as it is restored so far, and where it comes from.
+     *
+     * @param base the run that is taken whole, or null if no run before the point in time has the topic
+     * @param inBase the topic in that run, with its cut
+     */
+    record Part(SavedTopic all, Run base, SavedTopic inBase) {
+        String name() {
+            return all.name();
+        }
+
+        boolean isHeldBack() {
+            return base != null && base.holdsBack(name());
+        }
+    }
+
+    /**
+     * The finding that a restore does not stop at a cut.
+     *
+     * @param advice how to go on, or null if the options have asked for this
+     */
+    record Inconsistency(String problem, String advice) {}
 
     /**
      * Chooses the records.
@@ -52,21 +85,27 @@ final class RestorePoint {
         this.untilMs = untilMs;
         List<Run> ended = chosen != null
                 ? List.of(chosen)
-                : runs.stream().filter(run -> run.endedMs() <= untilMs).toList();
+                : new RunClock(store, untilMs).endedBefore(runs, selection::matches, notes::add);
         main = ended.isEmpty() ? runs.get(0) : ended.get(ended.size() - 1);
         newestUsed = main.id();
-        Optional<Run> next =
-                runs.stream().filter(run -> run.endedMs() > untilMs).findFirst();
-        SortedSet<String> names = new TreeSet<>(selection.named());
+        laterRuns = runs.stream()
+                .filter(run -> untilMs != NO_CUT && (ended.isEmpty() || Run.ORDER.compare(run.id(), main.id()) > 0))
+                .toList();
+        Optional<Run> next = laterRuns.stream().findFirst();
+        Set<String> names = new TreeSet<>(selection.named());
         names.addAll(main.topics().keySet());
         names.addAll(main.skipped().keySet());
+        if (chosen == null) {
+            main.unselected().keySet().stream()
+                    .filter(name -> Run.lastWith(name, ended).isPresent())
+                    .forEach(names::add);
+        }
         next.ifPresent(run -> names.addAll(run.topics().keySet()));
         names.removeIf(name -> !selection.matches(name));
         for (String name : names) {
             Run base = Run.lastWith(name, ended).orElse(null);
             // If the last run lacks the topic, it was either not selected, or deleted. A deleted topic in an older run
-            // is not the one
-            // that was created between the last run and the cut.
+            // is not the one that was created between the last run and the point in time.
             boolean isNew = base != null
                     && !main.has(name)
                     && !main.skipped().containsKey(name)
@@ -99,23 +138,44 @@ final class RestorePoint {
 
     private void addLaterRecords() throws IOException, InterruptedException {
         Growing schemas = topics.get(main.schemasTopic());
-        for (Run run : runs) {
-            List<Growing> open = topics.values().stream()
-                    .filter(topic -> topic != schemas && topic.continuesIn(run))
-                    .toList();
-            Map<String, SavedTopic> index = open.isEmpty() ? Map.of() : store.topics(run.id());
-            for (Growing topic : open) {
-                if (topic.extend(run, index.get(topic.name), untilMs)) {
-                    newestUsed = Collections.max(List.of(newestUsed, run.id()), Run.ORDER);
-                }
-            }
-        }
+        List<Growing> others =
+                topics.values().stream().filter(topic -> topic != schemas).toList();
+        extend(others, laterRuns, untilMs);
         // A record's timestamp can be older than its schema. So the schemas reach as far as any run that supplies
         // records.
-        for (Run run : runs) {
-            if (schemas != null && schemas.continuesIn(run) && Run.ORDER.compare(run.id(), newestUsed) <= 0) {
-                schemas.extend(run, store.topics(run.id()).get(schemas.name), NO_CUT);
+        if (schemas != null) {
+            extend(
+                    List.of(schemas),
+                    laterRuns.stream()
+                            .filter(run -> Run.ORDER.compare(run.id(), newestUsed) <= 0)
+                            .toList(),
+                    NO_CUT);
+        }
+    }
+
+    private void extend(List<Growing> growing, List<Run> later, long cutMs) throws IOException {
+        // A busy topic ends in the first run, but a quiet one needs the indexes of all runs. So each step reads twice
+        // as many.
+        Iterator<Run> left = later.iterator();
+        for (int step = 1; left.hasNext(); step *= 2) {
+            Map<String, Run> wanted = new LinkedHashMap<>();
+            while (left.hasNext() && wanted.size() < step) {
+                Run run = left.next();
+                if (growing.stream().anyMatch(topic -> topic.continuesIn(run))) {
+                    wanted.put(run.id(), run);
+                }
             }
+            store.topics(wanted.keySet(), (id, response) -> {
+                Run run = wanted.get(id);
+                List<Growing> open =
+                        growing.stream().filter(topic -> topic.continuesIn(run)).toList();
+                Map<String, SavedTopic> index = open.isEmpty() ? Map.of() : response.get();
+                for (Growing topic : open) {
+                    if (topic.extend(run, index.get(topic.name), cutMs)) {
+                        newestUsed = Collections.max(List.of(newestUsed, id), Run.ORDER);
+                    }
+                }
+            });
         }
     }
 
@@ -155,7 +215,58 @@ final class RestorePoint {
     }
 
     List<SavedTopic> topics() {
-        return topics.values().stream().map(Growing::result).toList();
+        return topics.values().stream()
+                .map(topic ->
+                        topic.result().replacing(chunk -> lost.contains(chunk.key()) ? List.of() : List.of(chunk)))
+                .toList();
+    }
+
+    /** The topics, except that of the schema registry, which is never cut. */
+    List<Part> parts() {
+        return topics.values().stream()
+                .filter(each -> !each.name.equals(main.schemasTopic()))
+                .map(each -> new Part(
+                        each.topic.with(List.copyOf(each.partitions)),
+                        each.base,
+                        each.base == null ? null : each.topic))
+                .toList();
+    }
+
+    /** Restores these partitions of a topic instead. */
+    void replace(SavedTopic topic) {
+        List<SavedPartition> partitions = topics.get(topic.name()).partitions;
+        partitions.clear();
+        partitions.addAll(topic.partitions());
+    }
+
+    /** The same for partitions that have only records of the topic's base run. */
+    void stopInBase(SavedTopic topic) {
+        replace(topic);
+        topics.get(topic.name()).hasLaterRecords = false;
+    }
+
+    void note(String sentence) {
+        notes.add(sentence);
+    }
+
+    void setInconsistency(Inconsistency found) {
+        inconsistency = found;
+        notes.add(found.problem());
+    }
+
+    Optional<Inconsistency> inconsistency() {
+        return Optional.ofNullable(inconsistency);
+    }
+
+    /** Returns the id of the run from which a topic gets its settings. */
+    String runOfSettings(String topic) {
+        return topics.get(topic).first.id();
+    }
+
+    /** Does without the records of a damaged object. */
+    void leaveOut(Chunk chunk, String note) {
+        lost.add(chunk.key());
+        notes.add(note);
     }
 
     String clusterId() {
@@ -187,21 +298,27 @@ final class RestorePoint {
     /** The sentences that a person must read before the restore. */
     List<String> notes() {
         List<String> all = new ArrayList<>();
-        topics.values().forEach(topic -> noteLargerRun(topic, all));
+        topics.values().stream()
+                .filter(topic -> !SavedTopic.isRepartition(topic.name))
+                .forEach(topic -> noteLargerRun(topic, all));
         main.skipped().forEach((name, reason) -> {
             if (topics.containsKey(name)) {
                 all.add("Run " + main.id() + " could not save " + name + ", so its copy is from another run: "
                         + reason);
             }
         });
+        List<String> unselected =
+                main.unselected().keySet().stream().filter(topics::containsKey).toList();
+        if (!unselected.isEmpty()) {
+            all.add("Run " + main.id()
+                    + " has not selected these topics, so their copies are from older runs, and can lack the results of records that a group has read since: "
+                    + Report.some(unselected) + ".");
+        }
         all.addAll(notes);
         List<SavedTopic> chosen = topics();
-        List<String> transactional = names(chosen, topic -> topic.partitions().stream()
-                .anyMatch(partition -> partition.history().hasTransactions()));
-        if (!transactional.isEmpty()) {
-            all.add(
-                    "A transaction across partitions can be cut in two, because each partition is saved and cut on its own: "
-                            + Report.some(transactional) + ".");
+        if (chosen.stream().anyMatch(topic -> SavedTopic.isOfStreams(topic.name()))) {
+            all.add("Delete the state directories of Kafka Streams applications before you start them, because their"
+                    + " local state is newer than the restored topics.");
         }
         List<String> compacted = names(chosen, topic -> topic.hasPolicy("compact"));
         if (!compacted.isEmpty()) {
@@ -220,7 +337,7 @@ final class RestorePoint {
                             + Report.some(frozen) + ".");
         }
         List<String> withoutBase = names(chosen, topic -> topics.get(topic.name()).base == null);
-        if (!withoutBase.isEmpty()) {
+        if (!withoutBase.isEmpty() && inconsistency == null) {
             all.add(
                     "No run before that time has these topics. A group that had read further in the next run continues at the end of"
                             + " the restored records: " + Report.some(withoutBase) + ".");
@@ -260,7 +377,7 @@ final class RestorePoint {
     private final class Growing {
         private final String name;
 
-        /** The run that is taken whole. Null if the topic is newer than the last run before the cut. */
+        /** The run that is taken whole. Null if the topic is newer than the last run before the point in time. */
         private final Run base;
 
         private final List<SavedPartition> partitions = new ArrayList<>();
@@ -283,22 +400,18 @@ final class RestorePoint {
         void begin(SavedTopic saved) {
             first = base;
             topic = saved;
-            partitions.addAll(saved.partitions());
+            partitions.addAll(saved.withoutCut().partitions());
         }
 
         SavedTopic result() {
             // The topic's last copy is from before its encryption, but the operator no longer wants these records in
             // clear.
-            boolean isEncryptedNow =
-                    Run.ENCRYPTED.equals(runs.get(runs.size() - 1).skipped().get(name));
+            boolean isEncryptedNow = Run.isEncryptedSinceLastCopy(name, runs);
             return (isEncryptedNow ? topic.with(LogConfigKeys.ENCRYPTION, "true") : topic).with(partitions);
         }
 
         boolean continuesIn(Run run) {
-            return !isClosed
-                    && run.has(name)
-                    && run.endedMs() > untilMs
-                    && (base == null || Run.ORDER.compare(run.id(), base.id()) > 0);
+            return !isClosed && run.has(name);
         }
 
         /** Adds the records of a later run, up to the first one after a time. Returns whether there were any. */
@@ -373,13 +486,18 @@ final class RestorePoint {
         long[] found = {-1};
         for (Chunk chunk : chunks) {
             if (chunk.maxTimestamp() > timeMs) {
-                store.read(chunk, batch -> {
-                    if (found[0] < 0 && batch.maxTimestamp() > timeMs) {
-                        for (Record record : batch) {
-                            found[0] = found[0] < 0 && record.timestamp() > timeMs ? record.offset() : found[0];
+                try {
+                    store.read(List.of(chunk), batch -> {
+                        if (found[0] < 0 && batch.maxTimestamp() > timeMs) {
+                            for (Record record : batch) {
+                                found[0] = found[0] < 0 && record.timestamp() > timeMs ? record.offset() : found[0];
+                            }
                         }
-                    }
-                });
+                    });
+                } catch (UnusableException e) {
+                    // The offset is in this object. Salvage then leaves all of it out, or refuses the restore.
+                    return OptionalLong.of(chunk.to());
+                }
             }
             if (found[0] >= 0) {
                 return OptionalLong.of(found[0]);

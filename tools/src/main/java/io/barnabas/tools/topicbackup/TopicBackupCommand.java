@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
         name = "kafka-backup.sh",
         description =
                 "Backs up topics to a folder or to S3, and restores them to a point in time. docs/topic-backup.md has the"
-                        + " steps. The exit code is 1 after a failure. That of --backup is 2 if its run lacks some topics or groups, and 3"
+                        + " steps. The exit code is 1 after a failure. That of --backup is 2 if its run lacks some topics, records or groups, and 3"
                         + " if it has warnings.",
         footer = {
             "# Save the new records of a topic in the current folder. Without --topic, all topics are saved",
@@ -59,8 +59,10 @@ public final class TopicBackupCommand extends AdminTool {
             new ClusterRestore(options, out).zooKeeper();
             return SUCCESS;
         }
-        Transfer transfer =
-                new Transfer(isOnTerminal ? err : null, options.rateLimit == null ? 0 : options.rateLimit * 1e6);
+        Transfer transfer = new Transfer(
+                isOnTerminal ? err : null,
+                options.rateLimit == null ? 0 : options.rateLimit * 1e6,
+                options.backup ? Transfer.WRITING_THREADS : Transfer.READING_THREADS);
         try (BackupStore store = openStore()) {
             if (options.backup) {
                 Map<String, String> settings = clientSettings();
@@ -69,7 +71,9 @@ public final class TopicBackupCommand extends AdminTool {
                 }
             } else if (options.verify) {
                 Collection<String> runs = options.run == null ? runIds(store) : List.of(chosenRun(store));
-                return new Inspection(store, out).verify(runs, transfer) ? SUCCESS : FAILURE;
+                return new Verification(store, transfer, out).run(runs) ? SUCCESS : FAILURE;
+            } else if (options.check) {
+                return check(store) ? SUCCESS : FAILURE;
             } else if (options.list) {
                 list(store);
             } else if (options.prune) {
@@ -83,8 +87,12 @@ public final class TopicBackupCommand extends AdminTool {
                                 transfer);
             } else if (options.restore) {
                 restore(store, transfer);
+            } else if (options.endFreeze) {
+                try (Admin admin = Admin.create(clientSettings())) {
+                    return new FreezeEnd(options, store, admin, out).run();
+                }
             } else if (options.planCluster) {
-                new ClusterRestore(options, out).plan(store, restorePoint(store));
+                new ClusterRestore(options, out).plan(store, restorePoint(store, transfer));
             } else {
                 new ClusterRestore(options, out).broker(store, transfer);
             }
@@ -131,6 +139,20 @@ public final class TopicBackupCommand extends AdminTool {
         return matches.get(0);
     }
 
+    private boolean check(BackupStore store) throws IOException {
+        long maxAgeMs = options.maxAgeMs();
+        List<Run> runs = CurrentRuns.read(store, damage -> err.println(damage.getMessage()))
+                .runs();
+        if (runs.isEmpty()) {
+            throw new TerseException(store.url() + " has no usable run of a backup.");
+        }
+        AgeCheck check = new AgeCheck(store.url(), runs, options.selection(), maxAgeMs, out);
+        if (options.metricsFile != null) {
+            check.writeMetrics(options.metricsFile);
+        }
+        return check.print(System.currentTimeMillis());
+    }
+
     private void list(BackupStore store) throws IOException {
         runIds(store);
         List<Run> runs = store.runs(damage -> err.println(damage.getMessage()));
@@ -141,7 +163,7 @@ public final class TopicBackupCommand extends AdminTool {
         new Inspection(store, out).list(runs, shown, options.selection());
     }
 
-    private RestorePoint restorePoint(BackupStore store) throws IOException, InterruptedException {
+    private RestorePoint restorePoint(BackupStore store, Transfer transfer) throws IOException, InterruptedException {
         long untilMs = options.untilMs();
         runIds(store);
         Run chosen = options.run == null ? null : store.summary(chosenRun(store));
@@ -152,12 +174,15 @@ public final class TopicBackupCommand extends AdminTool {
             }
             err.println(damage.getMessage());
         });
-        return new RestorePoint(store, runs, options.selection(), chosen, untilMs);
+        RestorePoint point = new RestorePoint(store, runs, options.selection(), chosen, untilMs);
+        RestoreCut.apply(options, store, runs, point);
+        Salvage.apply(options, store, runs, point, transfer);
+        return point;
     }
 
     private void restore(BackupStore store, Transfer transfer)
             throws IOException, ExecutionException, InterruptedException {
-        RestorePoint point = restorePoint(store);
+        RestorePoint point = restorePoint(store, transfer);
         Map<String, String> settings = clientSettings();
         try (Admin admin = Admin.create(settings)) {
             TopicRestore restore = new TopicRestore(options, store, point, admin, out);

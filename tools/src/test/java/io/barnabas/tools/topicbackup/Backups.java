@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A store in a folder, to which tests add runs of {@link FakeLog}s. */
 final class Backups {
-    static final Transfer TRANSFER = new Transfer(null, 0);
+    static final Transfer TRANSFER = new Transfer(null, 0, Transfer.WRITING_THREADS);
 
     final BackupStore store;
     final List<Run> runs = new ArrayList<>();
@@ -29,9 +29,19 @@ final class Backups {
 
     Map<String, SavedPartition.Commit> groups = Map.of();
     Map<String, Long> erasures = Map.of();
+    Map<String, Boolean> unselected = Map.of();
+    Run.Cut cut;
+    Map<String, SavedPartition.Cut> partitionCuts = Map.of();
+    String topic = "orders";
     long tombstonesSafeUntilMs = Long.MAX_VALUE;
     long tombstoneLifeMs = -1;
     List<String> warnings;
+    Checkpoint.Progress interrupted;
+    boolean isFull;
+    long nowMs;
+
+    /** What the copies have reported so far. */
+    final List<Checkpoint.Progress> progress = new ArrayList<>();
 
     private final AtomicLong objects = new AtomicLong();
 
@@ -45,25 +55,38 @@ final class Backups {
                 name, new Uuid(1, name.hashCode()).toString(), 3, settings, settings.keySet(), partitions);
     }
 
+    /** Overwrites both copies of a summary or an index. */
+    void destroy(String key) throws IOException {
+        store.put(key, new byte[1]);
+        store.put(BackupStore.spareKey(key), new byte[1]);
+    }
+
     String nextId() {
         return runs.size() + 1 + "-0000abcd";
     }
 
     SavedPartition copy(FakeLog log, SavedPartition previous) throws IOException, InterruptedException {
         var job = new PartitionCopy.Job(
-                new TopicPartition("orders", 0),
+                new TopicPartition(topic, 0),
                 log.start,
                 log.end,
                 groups,
                 previous,
-                false,
+                interrupted,
+                isFull,
                 tombstonesSafeUntilMs,
                 tombstoneLifeMs);
-        PartitionCopy copy =
-                new PartitionCopy(job, log, () -> new ChunkWriter(store, nextId(), objects), TRANSFER, () -> 0);
+        PartitionCopy copy = new PartitionCopy(
+                job, log, () -> new ChunkWriter(store, nextId(), objects), TRANSFER, () -> nowMs, progress::add);
         SavedPartition saved = copy.run();
         warnings = copy.warnings();
         return saved;
+    }
+
+    SavedTopic merge(SavedTopic topic) throws IOException, InterruptedException {
+        return new ChunkMerge(store, () -> new ChunkWriter(store, nextId(), objects), TRANSFER)
+                .apply(List.of(topic))
+                .get(0);
     }
 
     /** Makes a run of the topic orders. */
@@ -72,18 +95,25 @@ final class Backups {
     }
 
     Run run(long endedMs, Map<String, List<FakeLog>> topics) throws IOException, InterruptedException {
-        store.begin(nextId(), new BackupStore.Marker("cluster", Set.of()));
+        store.begin(
+                nextId(),
+                new BackupStore.Marker(
+                        "cluster",
+                        Set.of(),
+                        CurrentRuns.read(store, unusable -> {}).ids(),
+                        null));
         SortedMap<String, Run.Topic> summaries = new TreeMap<>();
         for (String name : topics.keySet()) {
             SavedTopic before = last.get(name);
             List<SavedPartition> partitions = new ArrayList<>();
             for (FakeLog log : topics.get(name)) {
                 boolean isNew = before == null || before.partitions().size() <= partitions.size();
-                partitions.add(copy(log, isNew ? null : before.partitions().get(partitions.size())));
+                partitions.add(copy(log, isNew ? null : before.partitions().get(partitions.size()))
+                        .withCut(partitionCuts.get(name)));
             }
             SavedTopic topic = topic(name, Map.of(), partitions);
             List<Run.Accident> accidents = Optional.ofNullable(before)
-                    .flatMap(each -> Accidents.between(each, topic, endedMs))
+                    .flatMap(each -> Accidents.between(each, topic, endedMs, store))
                     .map(what -> new Run.Accident(
                             Run.lastWith(name, runs).orElseThrow().id(), what))
                     .stream()
@@ -91,10 +121,22 @@ final class Backups {
             last.put(name, topic);
             summaries.put(
                     name,
-                    new Run.Topic(partitions.size(), topic.records(), 0, erasures.getOrDefault(name, 0L), accidents));
+                    new Run.Topic(
+                            partitions.size(), topic.records(), 0, erasures.getOrDefault(name, 0L), accidents, null));
         }
         Run run = new Run(
-                nextId(), "cluster", endedMs, endedMs, "_schemas", summaries, new TreeMap<>(), erasures, true, 0);
+                nextId(),
+                "cluster",
+                endedMs,
+                endedMs,
+                "_schemas",
+                summaries,
+                new TreeMap<>(),
+                erasures,
+                true,
+                0,
+                unselected,
+                cut);
         store.finish(run, topics.keySet().stream().map(last::get).toList());
         runs.add(run);
         return run;
@@ -102,9 +144,7 @@ final class Backups {
 
     List<String> values(SavedPartition partition) throws IOException, InterruptedException {
         List<RecordBatch> batches = new ArrayList<>();
-        for (Chunk chunk : partition.chunks()) {
-            store.read(chunk, batches::add);
-        }
+        store.read(partition.chunks(), batches::add);
         return FakeLog.values(batches);
     }
 }

@@ -6,10 +6,12 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.TopicSettings;
+import io.barnabas.console.page.Format;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.TopicImage;
 import io.barnabas.server.link.BrokerClient;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -27,17 +29,40 @@ public final class Checks {
     /** The default topics of the schema registry and of Kafka Connect. Kafka's own begin with two underscores. */
     private static final Pattern INTERNAL = Pattern.compile("__.*|_schemas|connect-(configs|offsets|status)");
 
+    /** The errors with which a broker rejects a change before it begins. After any other, it may have been made. */
+    private static final Set<Errors> REFUSALS = Set.of(
+            Errors.CLUSTER_AUTHORIZATION_FAILED,
+            Errors.GROUP_AUTHORIZATION_FAILED,
+            Errors.TOPIC_AUTHORIZATION_FAILED,
+            Errors.INVALID_CONFIG,
+            Errors.INVALID_PARTITIONS,
+            Errors.INVALID_REPLICATION_FACTOR,
+            Errors.INVALID_REQUEST,
+            Errors.NON_EMPTY_GROUP,
+            Errors.POLICY_VIOLATION,
+            Errors.TOPIC_ALREADY_EXISTS,
+            Errors.TOPIC_DELETION_DISABLED);
+
     private Checks() {}
 
     /** @param api the request that the user would send as a Kafka client */
     static void permission(User user, ApiKeys api, AclOperation operation, ResourceType type, String name) {
-        if (!user.calling(api).may(operation, type, name)) {
+        permission(user.calling(api), operation, type, name);
+    }
+
+    private static void permission(User user, AclOperation operation, ResourceType type, String name) {
+        if (!user.may(operation, type, name)) {
             throw new ActionException(user.refusal(operation, type, name));
         }
     }
 
     static void clusterPermission(User user, ApiKeys api, AclOperation operation) {
         permission(user, api, operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+    }
+
+    /** @param operation the name in the audit log of an action that is no Kafka request */
+    static void administrator(User user, String operation) {
+        permission(user.calling(operation), AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
     /** Checks at the confirmation that the user has seen the warning that applies now. Both can be null. */
@@ -91,7 +116,7 @@ public final class Checks {
     static <R> R await(String broker, CompletableFuture<R> answer) {
         R result = BrokerClient.await(answer);
         if (result == null) {
-            throw new ActionException(
+            throw new UnknownOutcomeException(
                     broker + " does not answer. Look whether something has changed before you try again.");
         }
         return result;
@@ -99,8 +124,11 @@ public final class Checks {
 
     /** @param message the broker's error message; can be null */
     static void noError(short code, String message) {
-        if (code != Errors.NONE.code()) {
-            throw new ActionException(reason(code, message));
+        Errors error = Errors.forCode(code);
+        if (error != Errors.NONE) {
+            throw REFUSALS.contains(error)
+                    ? new ActionException(reason(code, message))
+                    : new UnknownOutcomeException(reason(code, message));
         }
     }
 
@@ -112,8 +140,18 @@ public final class Checks {
                 "Not all brokers have confirmed the change yet, but it can still take effect. Look before you try again.";
             case TOPIC_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED ->
                 "The console sends its requests as the brokers' own user, which lacks this permission. Add that user to super.users.";
-            default -> message == null || message.isEmpty() ? error.message() : message;
+            default -> message == null || message.isEmpty() ? error.message() : withoutJavaNames(message);
         };
+    }
+
+    /** Brokers reject a setting in the words of Apache Kafka, which name Java's classes and types. */
+    private static String withoutJavaNames(String message) {
+        return message.replaceFirst("^Invalid config value for resource ConfigResource\\(.*?\\): ", "")
+                .replace(
+                        "Not a number of type INT",
+                        "Enter a whole number up to " + Format.count(Integer.MAX_VALUE) + ".")
+                .replace("Not a number of type LONG", "Enter a whole number of up to 18 digits.")
+                .replace("Not a number of type DOUBLE", "Enter a number, such as 0.5.");
     }
 
     /** @param what the number's name in the error message, such as {@code partition} */

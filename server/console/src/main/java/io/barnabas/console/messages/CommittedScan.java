@@ -5,7 +5,6 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.RecordBatch;
-import io.barnabas.console.messages.MessageSearch.Fetched;
 import io.barnabas.console.page.Format;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -109,7 +108,8 @@ public final class CommittedScan {
         try {
             for (RecordBatch batch : fetched.records().batches()) {
                 Predicate<Message> taker = committed.accepts(batch) ? found : message -> countAborted();
-                if (!batch.isControlBatch() && !batches.search(partition, batch, position, to, counts, taker)) {
+                if (!batch.isControlBatch()
+                        && !batches.search(partition, batch, CommitState.COMMITTED, position, to, counts, taker)) {
                     return Math.min(to, Math.max(position, batches.nextOffset()));
                 }
                 position = Math.max(position, batch.nextOffset());

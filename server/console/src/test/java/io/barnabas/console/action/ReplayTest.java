@@ -57,8 +57,8 @@ class ReplayTest {
     private final List<String> audited = new ArrayList<>();
     private final ActionPages pages = new ActionPages(cluster.time, 1, new Templates(), new Auditor() {
         @Override
-        public void onConsoleAction(AuthorizableRequest user, Subject subject, String action, boolean isComplete) {
-            audited.add(isComplete + " " + action);
+        public void onConsoleAction(AuthorizableRequest user, Subject subject, String action, Outcome outcome) {
+            audited.add(outcome + " " + action);
         }
     });
     private final Page replay = pages.previews(
@@ -223,6 +223,16 @@ class ReplayTest {
     }
 
     @Test
+    void shouldApplyATimeAfterOldestFirst() {
+        logs.append("dead", 0, -1, "early");
+        logs.append("dead", 0, -1, "late");
+
+        confirm(preview("offset=0&time=1970-01-01T00:00:00.001"));
+
+        assertEquals(List.of("0:late"), produced);
+    }
+
+    @Test
     void shouldNotGuessWhatIsCommittedBehindADamagedMarker() {
         inTransaction(0, 7, "aborted");
         RecordBatchBuilder marker = batch(1, null)
@@ -271,7 +281,7 @@ class ReplayTest {
 
         // Then
         assertShows(result, "Sent 1 of 4 messages");
-        assertTrue(audited.get(0).startsWith("false Send 4 messages of dead to topic orders. Sent 1 of 4"));
+        assertTrue(audited.get(0).startsWith("UNKNOWN Send 4 messages of dead to topic orders. Sent 1 of 4"));
         assertEquals(expected, String.join(" ", produced));
     }
 

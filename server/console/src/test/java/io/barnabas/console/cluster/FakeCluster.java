@@ -3,8 +3,11 @@ package io.barnabas.console.cluster;
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.ManualTime;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.message.ApiVersionsRequestData;
 import io.barnabas.common.message.ApiVersionsResponseData;
+import io.barnabas.common.message.DescribeAuditLogRequestData;
+import io.barnabas.common.message.DescribeAuditLogResponseData;
 import io.barnabas.common.message.DescribeEncryptionRequestData;
 import io.barnabas.common.message.DescribeEncryptionResponseData;
 import io.barnabas.common.message.DescribeGroupsRequestData;
@@ -133,6 +136,21 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
         return this;
     }
 
+    /** Gives a topic another id, as if it had been deleted and created again. Broker 1 leads its only partition. */
+    public void recreate(String topic) {
+        var partition = new UpdateMetadataPartitionState()
+                .setLeader(1)
+                .setReplicas(List.of(1))
+                .setIsr(List.of(1));
+        metadata.update(new UpdateMetadataRequestData()
+                .setControllerId(live.get(0).id())
+                .setLiveBrokers(live)
+                .setTopicStates(List.of(new UpdateMetadataTopicState()
+                        .setTopicName(topic)
+                        .setTopicId(new Uuid(7, 7))
+                        .setPartitionStates(List.of(partition)))));
+    }
+
     /**
      * Adds a group.
      *
@@ -217,6 +235,8 @@ public final class FakeCluster implements IntFunction<BrokerClient> {
                     .setReplicas(all.replicas().stream()
                             .filter(log -> describe.topics().contains(log.topic()))
                             .toList());
+        } else if (request instanceof DescribeAuditLogRequestData) {
+            return new DescribeAuditLogResponseData();
         } else if (request instanceof DescribeTierRequestData) {
             return tier.get(brokerId);
         } else if (request instanceof ApiVersionsRequestData asked) {

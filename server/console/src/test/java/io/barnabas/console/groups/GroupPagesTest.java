@@ -61,7 +61,7 @@ class GroupPagesTest {
     void write() {
         cluster.time.pass(42, TimeUnit.SECONDS);
         cluster.logs.put(READ, new long[] {0, 100});
-        cluster.logs.put(BEHIND, new long[] {1_500, 3_500});
+        cluster.logs.put(BEHIND, new long[] {1_500, 4_000});
         cluster.logs.put(SECRET, new long[] {0, 1_000_000});
     }
 
@@ -164,10 +164,10 @@ class GroupPagesTest {
     }
 
     @Test
-    void shouldShowOnlyTheStateOfHiddenGroups() {
+    void shouldNeitherListNorCountHiddenGroups() {
         denied.add("DESCRIBE GROUP billing");
         String page = Html.visible(groups.show(Html.request("search", "billing"), user));
-        assertTrue(page.endsWith("State Type billing Stable classic"), page);
+        assertTrue(page.endsWith("All 0 No group was found."), page);
         assertEquals(403, group.show(Html.request("name", "billing"), user).status());
     }
 
@@ -193,7 +193,7 @@ class GroupPagesTest {
         assertTrue(page.contains("gone 0 5 deleted"), page);
         assertTrue(page.contains("orders 0 0 0 s 100 100 &lt;script&gt;"), page);
         assertTrue(
-                page.contains("orders 1 2,500 42 s 1,000 3,500 500 messages deleted before the group read them"), page);
+                page.contains("orders 1 2,500 42 s 1,000 4,000 500 messages deleted before the group read them"), page);
         assertFalse(page.contains("salaries"), page);
         String html = Html.of(group.show(Html.request("name", "billing"), user));
         assertTrue(html.contains("/topic?name=orders") && !html.contains("/topic?name=gone"), html);
@@ -224,6 +224,8 @@ class GroupPagesTest {
         cluster.group("idle", 0, Map.of(READ, 1L));
         assertTrue(Html.of(group.show(Html.request("name", "idle"), user)).contains("/actions/offsets"));
         assertFalse(Html.of(group.show(Html.request("name", "billing"), user)).contains("/actions/offsets"));
+        String idle = Html.of(group.show(Html.request("name", "idle"), user));
+        assertTrue(idle.indexOf("id=\"live\"") < idle.indexOf("/actions/offsets"), "a refresh brings the form");
         GroupPage readOnly =
                 new GroupPage(cluster.groups, cluster.offsets, new History()::lagOf, false, 1, new Templates());
         assertFalse(Html.of(readOnly.show(Html.request("name", "idle"), user)).contains("/actions/offsets"));
@@ -238,7 +240,7 @@ class GroupPagesTest {
     void shouldShowALowerLimitIfAPartitionHasNoCommit() {
         DescribedGroupMember member =
                 new DescribedGroupMember().setClientId("till").setMemberAssignment(ASSIGNMENT);
-        cluster.group("stuck", 0, Map.of(BEHIND, 3_000L), member)
+        cluster.group("stuck", 0, Map.of(BEHIND, 3_500L), member)
                 .group("new", 0, Map.of(), member)
                 .group("crashed", 0, Map.of(READ, 100L));
 
@@ -252,7 +254,7 @@ class GroupPagesTest {
                 "Lag at least 500 messages",
                 "till no commit yet",
                 "up to 100 messages unread");
-        assertShows(group.show(Html.request("name", "new"), user), "no commit yet in 2 partitions with 2,100 messages");
+        assertShows(group.show(Html.request("name", "new"), user), "no commit yet in 2 partitions with 2,600 messages");
     }
 
     @Test

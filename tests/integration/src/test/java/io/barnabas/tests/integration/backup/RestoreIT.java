@@ -14,15 +14,20 @@ import io.barnabas.tests.integration.BrokerOfProduct;
 import io.barnabas.tests.integration.ExampleShell;
 import io.barnabas.tests.integration.KeyedCluster;
 import io.barnabas.tests.integration.RunningProcess;
+import io.barnabas.tests.integration.backup.Log.Entry;
+import java.io.File;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -150,6 +155,92 @@ class RestoreIT {
     }
 
     @Test
+    void shouldEndTheFreezeWithTheRetentionOfTheRestoredRun() {
+        // Given a newest run with a mistaken retention
+        clients.create("kept", 1, 2, Map.of("retention.ms", "3600000"));
+        clients.write(PLAIN, "kept", 10, 0);
+        expect(0, save("--topic kept"));
+        Map<String, String> original = clients.configs("kept");
+        clients.set("kept", Map.of("retention.ms", "1"));
+        expect(0, save("--topic kept"));
+        expect(0, backup.restore(clients.bootstrap, "--topic kept --as kept-1 --run 1"), "--end-freeze");
+        expect(0, backup.restore(clients.bootstrap, "--topic kept --as kept-2 --run 1"));
+        clients.set("kept-2", Map.of("retention.ms", "-1"));
+        expect(0, save("--topic kept-1"));
+        expect(0, backup.restore(clients.bootstrap, "--topic kept-1 --as kept-3"), "own retention is unknown");
+        String end = "--bootstrap-server " + clients.bootstrap + " --end-freeze --include kept.*";
+
+        // When, then
+        expect(2, backup.from(end), "kept-1: ALL RECORDS", "kept-2: nothing", "kept-3: Its own retention is unknown");
+        assertEquals("9000000000000000000", clients.configs("kept-1").get("retention.ms"));
+        expect(2, backup.from(end + " --execute"), "freeze of 2 topics");
+        Await.until("the settings are back", LIMIT, () -> original.equals(clients.configs("kept-1")));
+        Await.until("the freeze ends", LIMIT, () -> "0"
+                .equals(clients.configs("kept-2").get("min.compaction.lag.ms")));
+        assertEquals("-1", clients.configs("kept-2").get("retention.ms"));
+        assertEquals("9000000000000000000", clients.configs("kept-3").get("retention.ms"));
+    }
+
+    @Test
+    void shouldRepeatRecordsWhoseCopiesAnOpenTransactionHasHidden() {
+        // Given
+        clients.create("copier-in", 1, 2, Map.of());
+        clients.create("copier-out", 1, 2, Map.of());
+        clients.write(PLAIN, "copier-in", 20, 0);
+        clients.write(Outcome.COMMITTED, "copier-out", 5, 0);
+        clients.commit("copier-in", List.of(5L));
+        try (var open = clients.transaction(Map.of());
+                var copier = clients.producer(Map.of())) {
+            Clients.send(open, List.of(clients.record("copier-out", 0, "key", "open")));
+            expect(0, save("--include copier-.*"), "It has a cut");
+            Clients.send(copier, List.of(clients.record("copier-out", 0, "key", "hidden")));
+            clients.commit("copier-in", List.of(6L));
+            RunningProcess heldBack = save("--include copier-.*");
+            heldBack.awaitExit(LIMIT);
+            assertTrue(heldBack.said("It has no cut"), heldBack::transcript);
+            open.abortTransaction();
+        }
+        cluster.admin.delete(List.of("copier-in", "copier-out"));
+        Await.until(
+                "the topics are deleted",
+                LIMIT,
+                () -> cluster.zooKeeper.children("/admin/delete_topics").isEmpty()
+                        && clients.topics().stream().noneMatch(name -> name.startsWith("copier-")));
+
+        // When
+        String refusal = expect(1, backup.restore(clients.bootstrap, "--all-groups"), "Run 1-", "twice: billing");
+        String printed = refusal.lines()
+                .filter(line -> line.endsWith("--execute --all-groups --allow-inconsistent"))
+                .findFirst()
+                .orElseThrow();
+        new ExampleShell(work, Map.of("bin/", "")).succeed(printed);
+
+        // Then
+        assertEquals(5, clients.read("copier-out").get(0).records().size());
+        assertEquals(
+                5, clients.read("copier-in").get(0).groups().get(Clients.GROUP).offset());
+    }
+
+    @Test
+    void shouldRememberTheTopicsThatARunHasNotSelected() {
+        // Given
+        Stream.of("part-a", "part-b", "part-c").forEach(topic -> clients.create(topic, 1, 2, Map.of()));
+        expect(0, save("--include part-.*"));
+        clients.set("part-b", Map.of(KeyedCluster.ENCRYPTION, "true"));
+
+        // When
+        expect(0, save("--topic part-a"));
+
+        // Then
+        String plan = "--plan-cluster --plan plan --brokers 1";
+        expect(1, backup.from(plan), "would store them unencrypted: part-b");
+        expect(0, backup.from(plan + " --exclude part-b"), "from older runs", "part-c");
+        cluster.admin.delete(List.of("part-c"));
+        Await.until("the topic is deleted", LIMIT, () -> !clients.topics().contains("part-c"));
+        expect(3, save("--include part-[ac]"), "part-c was deleted");
+    }
+
+    @Test
     void shouldCopyAnEncryptedTopicInClearOnlyIfThatIsAllowed() throws IOException {
         // Given
         clients.create("public", 1, 2, Map.of());
@@ -196,6 +287,85 @@ class RestoreIT {
         backup.assertRestores(after, clients, "people", "");
         expect(1, backup.from("--plan-cluster --plan plan --brokers 1 --run 1"), "--allow-erased");
         backup.assertRestores(before, clients, "people", "--run 1 --allow-erased");
+    }
+
+    @Test
+    void shouldRestoreAroundADamagedObjectAndSaveItsRecordsAgain() throws IOException {
+        // Given
+        clients.create("rotten", 1, 2, Map.of());
+        for (int run = 0; run < 3; run++) {
+            clients.write(PLAIN, "rotten", 10, 0);
+            expect(0, save("--topic rotten"));
+        }
+        List<Log> all = clients.read("rotten");
+        try (var files = Files.find(
+                work,
+                4,
+                (file, any) -> file.getParent().getFileName().toString().startsWith("2-"))) {
+            Path object = files.filter(file -> file.toString().endsWith(".zst"))
+                    .findFirst()
+                    .orElseThrow();
+            byte[] bytes = Files.readAllBytes(object);
+            bytes[bytes.length / 2] ^= 1;
+            Files.write(object, bytes);
+        }
+
+        // When a restore stops at the object, then the option continues it
+        expect(1, backup.restore(clients.bootstrap, "--topic rotten --as rest"), "--skip-damaged");
+        expect(
+                0,
+                backup.restore(clients.bootstrap, "--topic rotten --as rest --skip-damaged"),
+                "LOST: rotten-0, offsets 10 to 19");
+        List<Entry> rest = new ArrayList<>(all.get(0).records());
+        rest.subList(10, 20).clear();
+        assertEquals(Log.renumbered(List.of(new Log(0, 30, rest, Map.of()))), clients.read("rest"));
+
+        // When the damage is verified, then the next run repairs it
+        expect(1, backup.from("--verify"), "rotten-0, offsets 10 to 19");
+        expect(3, save("--topic rotten"), "rotten: objects are missing");
+        backup.assertRestores(all, clients, "rotten", "");
+        expect(0, backup.from("--prune --keep 0s --execute"));
+        expect(0, backup.from("--verify"));
+    }
+
+    @Test
+    void shouldReportCommittedRecordsThatAnOpenTransactionHoldsBack() {
+        clients.create("held", 1, 2, Map.of());
+        try (var open = clients.transaction(Map.of());
+                var plain = clients.producer(Map.of())) {
+            // Given
+            Clients.send(open, List.of(clients.record("held", 0, "key", "open")));
+            Clients.send(plain, List.of(clients.record("held", 0, "key", "committed")));
+
+            // When, then
+            expect(2, save("--topic held"), "behind an open transaction were NOT SAVED", "held-0");
+            expect(1, backup.from("--check --max-age 1h"), "held: none");
+            open.commitTransaction();
+        }
+        clients.awaitStable("held");
+        expect(0, save("--topic held"), "2 records");
+        expect(0, backup.from("--check --max-age 1h --metrics-file backup.prom"));
+        assertTrue(Files.exists(work.resolve("backup.prom")));
+    }
+
+    @Test
+    void shouldContinueARunThatWasKilled() {
+        // Given
+        clients.create("long", 20, 2, Map.of());
+        clients.write(PLAIN, "long", 50, IntStream.range(0, 20).toArray());
+        try (RunningProcess slow = save("--topic long --rate-limit 0.001")) {
+            Await.until("the run has a checkpoint", LIMIT, this::hasCheckpoint, slow::transcript);
+            slow.killHard();
+        }
+
+        // When, then
+        expect(0, save("--topic long"), "added 1,000 records", "interrupted runs had copied: 1-");
+        backup.assertRestores(clients.read("long"), clients, "long", "");
+    }
+
+    private boolean hasCheckpoint() {
+        File[] runs = work.resolve(Backup.FOLDER).resolve("data").toFile().listFiles();
+        return runs != null && Stream.of(runs).anyMatch(run -> new File(run, "1.json.gz").exists());
     }
 
     @Test

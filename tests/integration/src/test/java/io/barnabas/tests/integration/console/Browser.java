@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,6 +95,10 @@ final class Browser implements AutoCloseable {
         send("POST", session + "/url", Map.of("url", address));
     }
 
+    void back() throws IOException, InterruptedException {
+        send("POST", session + "/back", Map.of());
+    }
+
     /** Clicks the link or button with this text or ARIA label. It waits for it, because pages load and replace their parts. */
     void click(String label) {
         click(CONTENT, label);
@@ -154,6 +159,13 @@ final class Browser implements AutoCloseable {
         devTools(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
+    }
+
+    /** Sends this password with all further requests, as a browser does after its login dialog. */
+    void sendPassword(String user, String password) throws IOException, InterruptedException {
+        String login = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+        devTools("Network.enable", Map.of());
+        devTools("Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", "Basic " + login)));
     }
 
     void emulateZone(String zone) throws IOException, InterruptedException {

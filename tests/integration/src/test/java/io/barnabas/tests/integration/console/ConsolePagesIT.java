@@ -68,7 +68,7 @@ class ConsolePagesIT {
     private static final String HOSTILE = "'\"><i id=injected>&amp;" + "W".repeat(80);
 
     /** Returns the faults of the page. It stops the live parts, which would change the page under axe-core. */
-    private static final String CHECK =
+    static final String CHECK =
             """
             document.addEventListener("htmx:beforeSwap", (event) => event.preventDefault());
             const faults = [];
@@ -198,7 +198,7 @@ class ConsolePagesIT {
         await("the colours", "document.querySelector('#rows .json-number')?.textContent === '101'");
 
         browser.click("Live tail");
-        browser.awaitText("New messages appear at the top");
+        browser.awaitText("The newest 1,000 rows stay");
         produce(bootstrap, 1, "Lisbon");
         produce(bootstrap, 103, "Lisbon");
         assertFalse(browser.awaitText("Lisbon 103").contains("Lisbon 1 "));
