@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 class RequestContextTest {
     /** Any other default would be an answer for an implementation that has forgotten a protection. */
     @Test
-    void shouldHaveDefaultsOnlyForQuestionsToTheAuthorizer() {
+    void shouldHaveDefaultsOnlyForQuestionsToTheAuthorizerAndTheAuditName() {
         List<String> defaults = Arrays.stream(RequestContext.class.getMethods())
                 .filter(Method::isDefault)
                 .map(Method::getName)
                 .sorted()
                 .toList();
 
-        assertEquals(List.of("authorize", "authorizedOperations", "isAllowed"), defaults);
+        assertEquals(List.of("authorize", "authorizedOperations", "isAllowed", "operationName"), defaults);
     }
 }
