@@ -18,7 +18,7 @@ public final class AuditQuery {
     private static final String START = "{\"time\":\"";
     private static final int TIME_END = START.length() + "2026-01-31T08:15:00.000Z".length();
 
-    private final List<String> words;
+    private final List<Word> words;
     private final String before;
 
     /** @throws io.barnabas.common.protocol.ApiException if the search is too long */
@@ -28,16 +28,42 @@ public final class AuditQuery {
         }
         this.words = WORD.matcher(request.search())
                 .results()
-                .map(word -> asInLine(word.group()).toLowerCase(Locale.ROOT))
+                .map(word -> Word.of(word.group()))
                 .toList();
         this.before = request.before();
     }
 
-    /** A word in quotes keeps them, and so matches only a whole value. */
-    private static String asInLine(String word) {
-        boolean isQuoted = word.length() > 2 && word.startsWith("\"") && word.endsWith("\"");
-        String json = Entry.toJson(isQuoted ? word.substring(1, word.length() - 1) : word);
-        return isQuoted ? json : json.substring(1, json.length() - 1);
+    /**
+     * A word of a search, as a line in lower case has it.
+     *
+     * @param isWhole whether it was in quotes. It then matches {@code User:tina}, but not {@code martina}
+     */
+    private record Word(String text, boolean isWhole) {
+        private static final Pattern PART_OF_NAME = Pattern.compile("[\\w-]|\\.[\\w-]");
+
+        static Word of(String word) {
+            boolean isQuoted = word.length() > 2 && word.startsWith("\"") && word.endsWith("\"");
+            String json = Entry.toJson(isQuoted ? word.substring(1, word.length() - 1) : word);
+            return new Word(json.substring(1, json.length() - 1).toLowerCase(Locale.ROOT), isQuoted);
+        }
+
+        /** Ignores the names of the fields that all lines have. Otherwise a topic called "address" could not be found. */
+        boolean isIn(String line) {
+            for (int at = line.indexOf(text); at >= 0; at = line.indexOf(text, at + 1)) {
+                int end = at + text.length();
+                boolean isField = line.startsWith("\":", line.indexOf('"', end - 1))
+                        && at < line.indexOf("\"details\":") + "\"details\"".length();
+                if (!isField && !(isWhole && (continuesName(line, at - 1) || continuesName(line, end)))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private static boolean continuesName(String line, int at) {
+            return at >= 0
+                    && PART_OF_NAME.matcher(line).region(at, line.length()).lookingAt();
+        }
     }
 
     /** The time of a line as it is written; empty if the line is damaged there. */
@@ -60,19 +86,6 @@ public final class AuditQuery {
             return false;
         }
         String lowerCase = line.toLowerCase(Locale.ROOT);
-        return words.stream().allMatch(word -> hasWord(lowerCase, word));
-    }
-
-    /** Ignores the names of the fields that all lines have. Otherwise a topic called "address" could not be found. */
-    private static boolean hasWord(String line, String word) {
-        for (int at = line.indexOf(word); at >= 0; at = line.indexOf(word, at + 1)) {
-            int quote = line.indexOf('"', at + word.length() - 1);
-            boolean isName =
-                    line.startsWith("\":", quote) && at < line.indexOf("\"details\":") + "\"details\"".length();
-            if (!isName) {
-                return true;
-            }
-        }
-        return false;
+        return words.stream().allMatch(word -> word.isIn(lowerCase));
     }
 }

@@ -84,6 +84,8 @@ class FileSearchTest {
             value = {
                 "ORDERS delete|orders,orders-eu",
                 "\"orders\"|orders",
+                "\"alice\" eu|orders-eu",
+                "\"lice\"|''",
                 "address|address",
                 "\"details\"|''",
                 "größe|größe",

@@ -3,6 +3,7 @@ package io.barnabas.console.groups;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.TopicSettings.Setting;
 import io.barnabas.console.page.Address;
@@ -139,7 +140,7 @@ public final class GroupPage implements Page {
     @Override
     public Response show(Request request, User user) {
         String id = request.parameter(NAME);
-        if (!user.maySeeGroup(id)) {
+        if (!user.calling(ApiKeys.DESCRIBE_GROUPS).may(AclOperation.DESCRIBE, ResourceType.GROUP, id)) {
             return Response.text(403, user.refusal(AclOperation.DESCRIBE, ResourceType.GROUP, id));
         }
         GroupDescription group = groups.describe(List.of(id)).get(id);

@@ -2,6 +2,7 @@ package io.barnabas.console.page;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.console.access.User;
 import java.util.List;
 import java.util.stream.Stream;
@@ -61,16 +62,33 @@ public enum TopicTab {
 
     /** Names the permission that a user who may describe the topic lacks for this tab. Null if the user may open it. */
     public String refusal(String topic, User user) {
+        return refusal(topic, user, false);
+    }
+
+    /** The same when the user opens the tab, so that a denial is logged. */
+    public String refusalToOpen(String topic, User user) {
+        return refusal(topic, user, true);
+    }
+
+    private String refusal(String topic, User user, boolean logs) {
         return switch (this) {
             case PARTITIONS, CONSUMERS -> null;
-            case MESSAGES -> refusal(user, AclOperation.READ, ResourceType.TOPIC, topic);
-            case SETTINGS -> refusal(user, AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic);
-            case SCHEMA -> user.isAdministrator() ? null : MESSAGES.refusal(topic, user);
-            case PERMISSIONS -> refusal(user, AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+            case MESSAGES -> refusal(user.calling(ApiKeys.FETCH), logs, AclOperation.READ, ResourceType.TOPIC, topic);
+            case SETTINGS ->
+                refusal(
+                        user.calling(ApiKeys.DESCRIBE_CONFIGS),
+                        logs,
+                        AclOperation.DESCRIBE_CONFIGS,
+                        ResourceType.TOPIC,
+                        topic);
+            case SCHEMA -> user.isAdministrator() ? null : MESSAGES.refusal(topic, user, logs);
+            case PERMISSIONS ->
+                refusal(user, logs, AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
         };
     }
 
-    private static String refusal(User user, AclOperation operation, ResourceType type, String name) {
-        return user.maySee(operation, type, name) ? null : user.refusal(operation, type, name);
+    private static String refusal(User user, boolean logs, AclOperation operation, ResourceType type, String name) {
+        boolean isAllowed = logs ? user.may(operation, type, name) : user.maySee(operation, type, name);
+        return isAllowed ? null : user.refusal(operation, type, name);
     }
 }

@@ -29,7 +29,7 @@ record TopicPage(TopicTab tab, Reader reader, Supplier<MetadataImage> metadata, 
         if (topic == null || !user.maySeeTopic(name)) {
             return Response.text(404, "There is no topic " + name + ", or " + user.principal() + " may not see it.");
         }
-        String refusal = tab.refusal(name, user);
+        String refusal = tab.refusalToOpen(name, user);
         if (refusal != null) {
             return Response.text(403, refusal);
         }
