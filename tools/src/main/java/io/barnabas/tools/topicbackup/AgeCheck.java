@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -40,6 +41,25 @@ final class AgeCheck extends Report {
         }
         names.forEach(name -> completeMs.put(
                 name, Run.lastWith(name, runs).map(run -> run.completeMs(name)).orElse(0L)));
+    }
+
+    /** Counts a topic as having no complete copy if objects of its last one are missing, or known to be damaged. */
+    void discountDamage(BackupStore store, List<Run> runs) throws IOException {
+        for (Run run : runs) {
+            List<SavedTopic> topics = store.topics(run.id()).values().stream()
+                    .filter(topic -> completeMs.containsKey(topic.name())
+                            && Run.lastWith(topic.name(), runs).equals(Optional.of(run)))
+                    .toList();
+            var listing = store.listAround(
+                    topics.stream().flatMap(topic -> topic.chunks().stream()).toList());
+            for (SavedTopic topic : topics) {
+                for (Chunk chunk : topic.chunks()) {
+                    if (Damage.isKnown(store, chunk, listing)) {
+                        completeMs.put(topic.name(), 0L);
+                    }
+                }
+            }
+        }
     }
 
     /** Prints the result, and returns whether all copies are new enough. */

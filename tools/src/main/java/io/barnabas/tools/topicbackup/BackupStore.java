@@ -377,7 +377,7 @@ final class BackupStore implements Closeable {
         var failure = new UnusableException(
                 nameOf(chunk.key()),
                 reason,
-                "--restore or --plan-cluster with --skip-damaged restores the other records.");
+                "if the cluster still has these records, run --verify and --backup, and restore the new run. Otherwise --restore or --plan-cluster with --skip-damaged restores the other records.");
         damage.put(chunk.key(), failure.getMessage());
         return failure;
     }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The objects of a backup that no run needs. It begins with all of them, and then spares the needed ones. */
 final class Garbage {
@@ -22,6 +23,9 @@ final class Garbage {
     /** The runs of which all topics are spared. Their indexes need not be read again. */
     private final Set<String> spared = new HashSet<>();
 
+    /** The unfinished runs that the last call of {@link #spareNeeded} has found. */
+    private final Set<String> unfinished = new TreeSet<>(Run.ORDER);
+
     Garbage(BackupStore store) throws IOException {
         this.store = store;
         store.listData((run, object) -> {
@@ -37,6 +41,10 @@ final class Garbage {
     /** Returns 0 for a run without objects. */
     long lastWrittenMs(String run) {
         return lastWrittenMs.getOrDefault(run, 0L);
+    }
+
+    List<String> unfinished() {
+        return List.copyOf(unfinished);
     }
 
     List<String> keys() {
@@ -56,7 +64,8 @@ final class Garbage {
      */
     void spareNeeded(Set<String> doomed, Map<String, Set<String>> partial) throws IOException {
         // Markers come first, so that a run which finishes between the two listings is in both, and not in neither.
-        Set<String> unfinished = new HashSet<>(store.started().keySet());
+        unfinished.clear();
+        unfinished.addAll(store.started().keySet());
         Set<String> needed = new HashSet<>(store.finished());
         unfinished.removeAll(needed);
         unfinished.removeAll(doomed);

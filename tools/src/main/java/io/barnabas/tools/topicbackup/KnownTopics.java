@@ -25,6 +25,10 @@ final class KnownTopics {
             names.removeIf(name -> last.skipped().get(name).equals(Run.NONEXISTENT));
             names.addAll(last.unselected().keySet());
             names.addAll(last.topics().keySet());
+            if (last.cut() == null) {
+                // A run of version 1 does not say which topics it has not selected, so any of them may still exist.
+                runs.forEach(run -> names.addAll(run.topics().keySet()));
+            }
             names.removeIf(name -> Run.lastWith(name, runs).isEmpty());
         }
     }

@@ -91,6 +91,9 @@ final class Pruning extends Report {
         // This also finds a damaged index before anything is deleted.
         garbage.spareNeeded(doomed, partial);
         print(runs, old, abandoned);
+        sentences(
+                "Unfinished runs. For a day after their last write, they keep their objects and those of the runs that they continue",
+                garbage.unfinished());
         if (!execute) {
             out.println("Nothing was changed. --execute deletes " + describe(doomed, garbage) + ".");
             return;

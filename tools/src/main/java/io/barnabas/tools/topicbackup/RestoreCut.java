@@ -81,12 +81,24 @@ final class RestoreCut {
             point.setInconsistency(
                     new RestorePoint.Inconsistency(problem("--ignore-cut adds " + records + " after it"), null));
         } else if (!bound.isEmpty()) {
-            point.note(
-                    "The restore stops at the cut of run " + bound.get(0).base().id()
-                            + ": it splits no transaction, and the groups' offsets agree with the records.");
+            noteCut(bound.get(0).base());
         }
         if (obstacle != null || !bound.isEmpty() || (leftOut > 0 && !options.ignoreCut)) {
             rewindGroups();
+        }
+    }
+
+    private void noteCut(Run base) throws IOException {
+        point.note("The restore stops at the cut of run " + base.id()
+                + ": within these topics, it splits no transaction, and the groups' offsets agree with the records.");
+        List<String> restored = names(parts);
+        List<String> others = RestorePoint.names(
+                List.copyOf(store.topics(base.id()).values()),
+                topic -> topic.hasTransactions() && !restored.contains(topic.name()));
+        if (!others.isEmpty()) {
+            point.note(
+                    "A transaction that has also written to these topics, which are not restored, comes back only in part: "
+                            + Report.some(others) + ".");
         }
     }
 
@@ -180,7 +192,17 @@ final class RestoreCut {
                 + String.join(", ", names(affected)) + "."
                 + (groups.isEmpty()
                         ? ""
-                        : " These groups can process records twice: " + String.join(", ", groups) + ".");
+                        : " These groups can process records twice: " + String.join(", ", groups) + "."
+                                + riskOfSkipping());
+    }
+
+    /** Moving every group to the start of its partitions for each such run would do more harm, so the operator decides. */
+    private String riskOfSkipping() {
+        return bound.stream()
+                        .anyMatch(part -> part.base() != null && part.base().cut() == null)
+                ? " THEY CAN ALSO SKIP RECORDS, because an older release did not record whether an open transaction had hidden their"
+                        + " results. Check that, and move them back with kafka-consumer-groups.sh --reset-offsets."
+                : "";
     }
 
     private String advice() throws IOException {

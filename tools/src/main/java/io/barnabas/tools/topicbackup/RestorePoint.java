@@ -100,7 +100,8 @@ final class RestorePoint {
                     .filter(name -> Run.lastWith(name, ended).isPresent())
                     .forEach(names::add);
         }
-        next.ifPresent(run -> names.addAll(run.topics().keySet()));
+        List<Run> witnesses = upToFirstWhole(laterRuns);
+        witnesses.forEach(run -> names.addAll(run.topics().keySet()));
         names.removeIf(name -> !selection.matches(name));
         for (String name : names) {
             Run base = Run.lastWith(name, ended).orElse(null);
@@ -109,8 +110,11 @@ final class RestorePoint {
             boolean isNew = base != null
                     && !main.has(name)
                     && !main.skipped().containsKey(name)
-                    && next.map(run -> run.topics().get(name)).stream().anyMatch(later -> later.accidents()
-                            .contains(new Run.Accident(base.id(), Accidents.CREATED_AGAIN)));
+                    && witnesses.stream()
+                            .filter(run -> run.has(name))
+                            .map(run -> run.topics().get(name))
+                            .anyMatch(later ->
+                                    later.accidents().contains(new Run.Accident(base.id(), Accidents.CREATED_AGAIN)));
             topics.put(name, new Growing(name, isNew ? null : base));
         }
         for (Run run : runs) {
@@ -131,8 +135,31 @@ final class RestorePoint {
                     + " missing. If the cluster still has them, run --backup first.");
         }
         dropMissing(selection);
+        if (next.isPresent()) {
+            noteEarlyEnds();
+        }
         if (chosen == null) {
             noteOlderTopics(selection, ended);
+        }
+    }
+
+    /** A run with a selection, or a pruned one, can lack a topic that was created before the point in time. */
+    private static List<Run> upToFirstWhole(List<Run> runs) {
+        long partial = runs.stream()
+                .takeWhile(run -> !run.unselected().isEmpty() || !run.skipped().isEmpty())
+                .count();
+        return runs.stream().limit(partial + 1).toList();
+    }
+
+    private void noteEarlyEnds() {
+        List<String> early = topics.values().stream()
+                .filter(topic -> !topic.isClosed
+                        && laterRuns.stream().noneMatch(run -> run.has(topic.name) && !run.holdsBack(topic.name)))
+                .map(topic -> topic.name)
+                .toList();
+        if (!early.isEmpty()) {
+            notes.add("THESE TOPICS CAN END BEFORE --until, because no later run has all their records: "
+                    + Report.some(early) + ". If the cluster still has them, run --backup first.");
         }
     }
 

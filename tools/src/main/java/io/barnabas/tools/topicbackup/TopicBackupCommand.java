@@ -147,6 +147,7 @@ public final class TopicBackupCommand extends AdminTool {
             throw new TerseException(store.url() + " has no usable run of a backup.");
         }
         AgeCheck check = new AgeCheck(store.url(), runs, options.selection(), maxAgeMs, out);
+        check.discountDamage(store, runs);
         if (options.metricsFile != null) {
             check.writeMetrics(options.metricsFile);
         }

@@ -28,6 +28,7 @@ class AgeCheckTest {
     void saveTwoRuns() throws Exception {
         List<FakeLog> log = List.of(new FakeLog());
         backups = new Backups(folder);
+        backups.cut = new Run.Cut(null, Set.of());
         backups.run(1_000, Map.of("deleted", log, "offline", log, "unselected", log));
         backups.unselected = Map.of("unselected", false);
         Run last = backups.run(9_000, Map.of("fresh", log, "held", log));

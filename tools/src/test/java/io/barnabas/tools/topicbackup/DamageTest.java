@@ -171,8 +171,10 @@ class DamageTest {
 
         assertEquals(Set.of("orders"), copiedAgain());
         expect(1, plan("--topic orders"), "add --skip-damaged.");
+        expect(1, "--check --max-age 99999d", "orders: none");
         flipBit(chunk);
         assertEquals(Set.of(), copiedAgain());
+        expect(0, "--check --max-age 99999d");
     }
 
     @Test

@@ -14,9 +14,19 @@ class KnownTopicsTest {
     Path folder;
 
     @Test
+    void shouldKnowAllTopicsIfTheLastRunHasVersion1() throws Exception {
+        Backups backups = new Backups(folder);
+        backups.run(100, new FakeLog());
+        backups.run(200, Map.of("other", List.of(new FakeLog())));
+
+        assertEquals(Set.of("orders", "other"), new KnownTopics(backups.runs).names());
+    }
+
+    @Test
     void shouldPassOnATopicAndItsEncryptionUntilARunSelectsItAndFindsItDeleted() throws Exception {
         // Given a run that has skipped the topic, and one that has not selected it
         Backups backups = new Backups(folder);
+        backups.cut = new Run.Cut(null, Set.of());
         backups.run(100, new FakeLog());
         backups.run(200, Map.of()).skipped().put("orders", Run.ENCRYPTED);
         KnownTopics known = new KnownTopics(backups.runs);

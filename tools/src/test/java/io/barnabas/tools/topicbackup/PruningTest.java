@@ -126,6 +126,7 @@ class PruningTest {
 
         prune();
         assertEquals(5, objects());
+        assertTrue(printed.toString(UTF_8).contains("Unfinished runs"));
         backups.store.delete(BackupStore.markerKey(backups.nextId()));
         prune();
 

@@ -158,6 +158,14 @@ class RestoreCutTest {
     }
 
     @Test
+    void shouldNameTheTransactionalTopicsThatAreNotRestored() throws Exception {
+        backups.cut = FOUND;
+        backups.run(100, Map.of("debits", List.of(output.transaction(COMMIT, 1)), "credits", List.of(output)));
+
+        plan(0, List.of("--topic", "debits"), "comes back only in part: credits.");
+    }
+
+    @Test
     void shouldAddNoLaterTransactionsUntilATime() throws Exception {
         input.write(10);
         output.transaction(COMMIT, 10);
@@ -194,6 +202,6 @@ class RestoreCutTest {
         output.transaction(COMMIT, 1);
         run(100, null, 0, "output");
 
-        plan(1, List.of(), "an older release has made it", "No older run has a cut");
+        plan(1, List.of(), "an older release has made it", "CAN ALSO SKIP", "No older run has a cut");
     }
 }

@@ -69,6 +69,21 @@ class RestorePointTest {
     }
 
     @Test
+    void shouldFindATopicThatTheNextRunHasNotSelectedAndNameOneThatNoLaterRunHas() throws Exception {
+        backups.run(100, Map.of("orders", List.of(log.write(10)), "rare", List.of(log)));
+        backups.unselected = Map.of("rare", false);
+        backups.run(200, log);
+        backups.run(300, Map.of("orders", List.of(log), "young", List.of(new FakeLog().write(120))));
+
+        RestorePoint point = point(150);
+
+        assertEquals(List.of("orders", "rare", "young"), RestorePoint.names(point.topics(), any -> true));
+        assertTrue(
+                point.notes().toString().contains("no later run has all their records: rare."),
+                point.notes()::toString);
+    }
+
+    @Test
     void shouldNotBlameTheClockOfARunForOneProducer() throws Exception {
         backups.run(100, log.write(10, 999), new FakeLog().write(10), new FakeLog().write(10));
 
