@@ -18,5 +18,8 @@
     @else
       <p class="empty">${page.text().isEmpty() ? "Type a part of a name." : "No topic, group or broker has this name."}</p>
     @endif
+    @for(var problem : page.problems())
+      <p class="empty">${problem}</p>
+    @endfor
   </article>
 `)

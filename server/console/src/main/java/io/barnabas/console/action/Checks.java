@@ -60,6 +60,11 @@ public final class Checks {
         permission(user, api, operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
+    /** Other permissions imply Describe, but a denial of it still wins, and a preview shows what it hides. */
+    static void describe(User user, ApiKeys api, ResourceType type, String name) {
+        permission(user, api, AclOperation.DESCRIBE, type, name);
+    }
+
     /** @param operation the name in the audit log of an action that is no Kafka request */
     static void administrator(User user, String operation) {
         permission(user.calling(operation), AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
@@ -76,6 +81,7 @@ public final class Checks {
     /** Returns a topic that the user may change in this way. */
     static TopicImage topic(MetadataImage image, User user, ApiKeys api, AclOperation operation, String name) {
         permission(user, api, operation, ResourceType.TOPIC, name);
+        describe(user, ApiKeys.METADATA, ResourceType.TOPIC, name);
         notInternal(name);
         TopicImage topic = image.topic(name);
         if (topic == null) {

@@ -73,5 +73,6 @@ final class GroupDeletion implements Action {
 
     private static void requirePermission(User user, String group) {
         Checks.permission(user, ApiKeys.DELETE_GROUPS, AclOperation.DELETE, ResourceType.GROUP, group);
+        Checks.describe(user, ApiKeys.DESCRIBE_GROUPS, ResourceType.GROUP, group);
     }
 }

@@ -85,6 +85,7 @@ final class OffsetReset implements Action {
     public ActionPlan plan(Request request, User user) {
         String group = request.parameter("group");
         require(user, ResourceType.GROUP, group);
+        Checks.describe(user, ApiKeys.DESCRIBE_GROUPS, ResourceType.GROUP, group);
         requireNoMembers(group, user);
         MetadataImage image = metadata.get();
         Map<TopicPartition, Long> committed = chosen(image, committed(group), request, user);
@@ -110,6 +111,10 @@ final class OffsetReset implements Action {
                             : "The offsets are like this already.");
         }
         List<String> notes = new ArrayList<>();
+        if (kind(request).equals("time")) {
+            notes.add("The group continues with the messages since " + Format.time(time(request.parameter("time")))
+                    + " UTC.");
+        }
         if (targets.size() < committed.size()) {
             notes.add("Not all leaders answer. So this leaves out "
                     + Format.count(committed.size() - targets.size(), "partition") + ".");
@@ -260,7 +265,7 @@ final class OffsetReset implements Action {
         try {
             return Math.max(
                     0, LocalDateTime.parse(text).toInstant(ZoneOffset.UTC).toEpochMilli());
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException | ArithmeticException e) {
             throw new ActionException("Enter a date and a time. In an address, write it in UTC: 2026-01-31T08:15.");
         }
     }

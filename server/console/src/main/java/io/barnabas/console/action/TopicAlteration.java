@@ -84,6 +84,9 @@ final class TopicAlteration {
         alter(topic.name(), change, true);
         TopicSettings settings = new TopicSettings(brokers, brokerId);
         Map<String, String> before = Checks.settings(settings, topic.name());
+        if (!before.containsKey(name) && !TopicSettings.KEYS.containsKey(name)) {
+            throw new ActionException("There is no setting " + name + ".");
+        }
         String byDefault = defaultOf(name);
         Map<String, String> after = new HashMap<>(before);
         after.put(name, value.isEmpty() ? byDefault : value);

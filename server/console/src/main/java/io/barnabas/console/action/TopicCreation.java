@@ -112,7 +112,7 @@ final class TopicCreation implements Action {
     private static int number(String text, int max) {
         try {
             int number = Integer.parseInt(text.isBlank() ? DEFAULT : text.strip());
-            if (number <= max) {
+            if (number >= -1 && number <= max) {
                 return number;
             }
         } catch (NumberFormatException e) {

@@ -6,6 +6,7 @@ import io.barnabas.common.message.DescribeAuditLogRequestData;
 import io.barnabas.common.message.DescribeAuditLogResponseData;
 import io.barnabas.common.message.DescribeAuditLogResponseData.DescribedAuditFile;
 import io.barnabas.console.access.User;
+import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.page.Address;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.Frame;
@@ -115,6 +116,10 @@ public final class AuditPage implements Page {
                         brokers, metadata.get().brokers().keySet(), describe)
                 .join();
         AuditLogs logs = new AuditLogs();
+        MetadataImage image = metadata.get();
+        PartitionSurvey.of(image).loads().keySet().stream()
+                .filter(id -> !image.brokers().containsKey(id))
+                .forEach(id -> logs.addUnknown(id, "it does not run"));
         Lines lines = new Lines(describe);
         responses.failed().keySet().forEach(id -> logs.addUnknown(id, "it does not respond"));
         responses.unsupported().forEach(logs::addUnsupported);

@@ -183,7 +183,7 @@ public final class GroupTable {
     }
 
     /** Why groups are missing in a list, one sentence each. */
-    static List<String> problems(ClusterGroups.Listing listing) {
+    public static List<String> problems(ClusterGroups.Listing listing) {
         List<String> problems = new ArrayList<>();
         if (!listing.silentBrokers().isEmpty()) {
             problems.add("Some groups are missing, because these brokers do not answer or still load their groups: "

@@ -4,6 +4,7 @@ import io.barnabas.console.access.User;
 import io.barnabas.console.cluster.PartitionSurvey;
 import io.barnabas.console.groups.ClusterGroups;
 import io.barnabas.console.groups.GroupPage;
+import io.barnabas.console.groups.GroupTable;
 import io.barnabas.console.page.Frame;
 import io.barnabas.console.page.Page;
 import io.barnabas.console.page.Section;
@@ -38,7 +39,7 @@ public final class SearchPage implements Page {
      *
      * @param more the number of results that are not shown
      */
-    public record Results(String text, List<Result> first, int more) {}
+    public record Results(String text, List<Result> first, int more, List<String> problems) {}
 
     public SearchPage(Supplier<MetadataImage> metadata, ClusterGroups groups, int brokerId, Templates templates) {
         this.metadata = metadata;
@@ -52,7 +53,8 @@ public final class SearchPage implements Page {
     public Response show(Request request, User user) {
         String text = request.parameter("q").strip();
         boolean suggests = request.isTrue("suggest");
-        List<Result> found = text.isEmpty() ? List.of() : find(text.toLowerCase(Locale.ROOT), user);
+        List<String> problems = new ArrayList<>();
+        List<Result> found = text.isEmpty() ? List.of() : find(text.toLowerCase(Locale.ROOT), user, problems);
         List<Result> meant = found.size() == 1
                 ? found
                 : found.stream().filter(result -> result.name().equals(text)).toList();
@@ -63,10 +65,10 @@ public final class SearchPage implements Page {
         return templates.render(
                 "search",
                 new Frame(Section.SEARCH.title(), Section.SEARCH, user, brokerId),
-                new Results(text, found.subList(0, shown), found.size() - shown));
+                new Results(text, found.subList(0, shown), found.size() - shown, problems));
     }
 
-    private List<Result> find(String part, User user) {
+    private List<Result> find(String part, User user, List<String> problems) {
         MetadataImage image = metadata.get();
         List<Result> found = new ArrayList<>();
         image.forEachTopic(topic -> {
@@ -75,7 +77,9 @@ public final class SearchPage implements Page {
                 found.add(new Result(Section.TOPICS, "topic", name, TopicTab.home(name, user)));
             }
         });
-        groups.list().groups().stream()
+        ClusterGroups.Listing listing = groups.list();
+        problems.addAll(GroupTable.problems(listing));
+        listing.groups().stream()
                 .map(group -> group.groupId())
                 .filter(id -> position(part, id) >= 0 && user.maySeeGroup(id))
                 .forEach(id -> found.add(new Result(Section.GROUPS, "group", id, GroupPage.address(id))));

@@ -189,6 +189,7 @@ class ActionPagesTest {
         "latest, '', 110, Choose only one",
         "'', 2026-01-31T08:15, 110, Choose only one",
         "'', '', '', Choose where",
+        "'', +999999999-01-01T00:00, '', Enter a date and a time",
         "'', '', -5, is not a possible offset",
     })
     void shouldIgnoreNoFieldOfAReset(String to, String time, String offset, String expected) {
@@ -205,7 +206,7 @@ class ActionPagesTest {
         String preview = preview(OFFSETS, "group", "young", "to", "time", "time", "2026-01-31T08:15");
         confirm(preview);
 
-        assertTrue(preview.contains("no commit yet"), preview);
+        assertTrue(preview.contains("no commit yet") && preview.contains("since 2026-01-31 08:15"), preview);
         var committed =
                 ((OffsetCommitRequestData) changes.get(0)).topics().get(0).partitions();
         assertEquals(

@@ -496,6 +496,13 @@ class PreviewsTest {
     }
 
     @Test
+    void shouldShowNothingOfATopicWhoseDescriptionIsDenied() {
+        denied.add("DESCRIBE TOPIC orders");
+
+        assertShows("--operation Describe --topic orders", preview("delete-topic"));
+    }
+
+    @Test
     void shouldWarnIfASettingStopsWritesAtOnce() {
         cluster.topic("orders", List.of(1, 2, 9));
 

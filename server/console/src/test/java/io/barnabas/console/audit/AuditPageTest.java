@@ -110,6 +110,13 @@ class AuditPageTest {
     }
 
     @Test
+    void shouldSayThatAStoppedBrokerWasNotSearched() {
+        cluster.topic("orders", List.of(1, 4));
+
+        assertTrue(show("search", "zed").contains("The audit log of broker 4 is not known: it does not run."));
+    }
+
+    @Test
     void shouldPageThroughAllFilesWithoutGapsOrRepetitions() {
         IntStream.range(0, 500)
                 .forEach(i -> (i > 200 && i % 2 == 0 ? refusals : changes).add(line(i, "bob", "", "topic-" + i)));

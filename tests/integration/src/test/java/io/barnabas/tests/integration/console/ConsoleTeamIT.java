@@ -202,6 +202,7 @@ class ConsoleTeamIT {
             assertFalse(send("olga", path).body().contains("secret"), path);
         }
         assertEquals(404, send("tina", "/messages?topic=secret").statusCode());
+        assertEquals(403, send("tina", "/topic/settings?name=orders").statusCode());
     }
 
     private void registerALargeSchemaTwice() throws Exception {
@@ -257,6 +258,7 @@ class ConsoleTeamIT {
         String page = browser.awaitText("User:tina 127.0.0.1 OffsetCommit Group billing OK");
         assertFalse(page.contains("client console"), page);
         check("alice", "/audit?kind=refusals", "Fetch Topic secret DENIED");
+        browser.awaitText("DescribeConfigs Topic orders DENIED");
         assertFalse(browser.textOrFailure().contains("Login"), "signing out is no failed login");
     }
 
