@@ -44,7 +44,7 @@ class ServerLogsIT {
     static final class Flood {
         private Flood() {}
 
-        public static void main(String[] args) {
+        public static void main(String[] args) throws IOException {
             Enumeration<?> configured = LogManager.getCurrentLoggers();
             List<?> loggers = Collections.list(configured);
             for (int i = 0; i < ENTRIES; i++) {
@@ -52,6 +52,7 @@ class ServerLogsIT {
                 loggers.forEach(logger -> ((Logger) logger).fatal(ENTRY));
             }
             System.out.println(END);
+            Files.createFile(Path.of("ended"));
         }
     }
 
@@ -71,15 +72,20 @@ class ServerLogsIT {
                 work, environment, "kafka-run-class.sh", "-daemon", "-name", "flood", Flood.class.getName());
         assertEquals(0, start.awaitExit(LIMIT), start::transcript);
         Path out = work.resolve("logs/flood.out");
-        Await.until("the flood ends", LIMIT, () -> Files.readString(out).endsWith(END + "\n"));
+        Await.until("the flood ends", LIMIT, () -> Files.exists(work.resolve("ended")));
         return Files.readString(out);
     }
 
     @ParameterizedTest
-    @CsvSource({"log4j.properties, 31", "schema-registry-log4j.properties, 6", "connect-log4j.properties, 7"})
-    void shouldLimitTheNumberAndSizeOfFiles(String shipped, int count) throws IOException {
-        flood(Installation.HOME.resolve("config").resolve(shipped));
+    @CsvSource({
+        "log4j.properties, 31, true",
+        "schema-registry-log4j.properties, 6, true",
+        "connect-log4j.properties, 7, false"
+    })
+    void shouldLimitTheNumberAndSizeOfFiles(String shipped, int count, boolean keepsOutput) throws IOException {
+        String out = flood(Installation.HOME.resolve("config").resolve(shipped));
 
+        assertEquals(keepsOutput, out.endsWith(END + "\n"));
         List<File> files = List.of(work.resolve("logs").toFile().listFiles());
         assertEquals(count, files.size(), files::toString);
         for (File file : files) {

@@ -52,7 +52,8 @@ class ServicesIT {
                 "cds-archive.sh",
                 "kafka-server-start.sh",
                 "zookeeper-server-start.sh",
-                "schema-registry-start.sh")) {
+                "schema-registry-start.sh",
+                "connect-distributed.sh")) {
             Files.copy(Installation.HOME.resolve("bin").resolve(name), bin.resolve(name));
         }
         Installation.write(
