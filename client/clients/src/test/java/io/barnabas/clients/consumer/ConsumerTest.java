@@ -219,7 +219,7 @@ class ConsumerTest {
             read(consumer, 98);
             assertEquals(List.of("0@0 1@0", "0@100 1@0"), fetches);
             assertEquals("0@399 v", read(consumer, 301).get(300));
-            assertEquals(List.of("0@200 1@0", "0@300 1@0"), fetches.subList(2, 4));
+            assertEquals(List.of("0@200 1@0", "0@300 1@0"), List.copyOf(fetches).subList(2, 4));
         }
     }
 
