@@ -1,5 +1,6 @@
 package io.barnabas.connect.removed;
 
+import io.barnabas.connect.mirror.MirrorFilters;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import org.apache.kafka.connect.runtime.Herder;
 import org.apache.kafka.connect.runtime.Worker;
 
 /**
- * Fails the tasks of a stored connector that has a removed setting. It wraps the worker's policy for the settings of clients,
+ * Fails the tasks of a stored connector that would leak data. It wraps the worker's policy for the settings of clients,
  * because that is the only plugin that a worker asks before it starts any task.
  */
 public final class TaskCheck implements ConnectorClientConfigOverridePolicy {
@@ -35,12 +36,17 @@ public final class TaskCheck implements ConnectorClientConfigOverridePolicy {
         return herder;
     }
 
+    /** Returns the reason why a connector with these settings must not run. */
+    public static Optional<String> refusal(Map<String, String> connector) {
+        return RemovedSettings.inConnector(connector).or(() -> MirrorFilters.missingIn(connector));
+    }
+
     @Override
     public List<ConfigValue> validate(ConnectorClientConfigRequest request) {
         // The herder asks too, when it validates new settings. The stored ones must not block their own correction.
         if (STACK.getCallerClass() == Worker.class) {
             Optional.ofNullable(herder.join().connectorInfo(request.connectorName()))
-                    .flatMap(connector -> RemovedSettings.inConnector(connector.config()))
+                    .flatMap(connector -> refusal(connector.config()))
                     .ifPresent(reason -> {
                         throw new ConnectException(reason);
                     });

@@ -1,6 +1,6 @@
 package io.barnabas.connect.rest;
 
-import io.barnabas.connect.removed.RemovedSettings;
+import io.barnabas.connect.removed.TaskCheck;
 import jakarta.ws.rs.container.DynamicFeature;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.FeatureContext;
@@ -20,8 +20,7 @@ public final class RequestCheck implements DynamicFeature {
     @Override
     public void configure(ResourceInfo resource, FeatureContext context) {
         switch (resource.getResourceMethod().getName()) {
-            case "createConnector", "putConnectorConfig" ->
-                context.register(new BodyCheck(RemovedSettings::inConnector));
+            case "createConnector", "putConnectorConfig" -> context.register(new BodyCheck(TaskCheck::refusal));
             case "validateConfigs" -> context.register(new BodyCheck(RequestCheck::variableAlias));
             default -> {}
         }

@@ -50,6 +50,18 @@ class RemovedSettingsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"MirrorSource", "org.apache.kafka.connect.mirror.MirrorSourceConnector"})
+    void shouldRefuseAMirrorUntilItHasTheSettingsThatTheMessageNames(String type) {
+        Map<String, String> connector = settings("topic.filter.class=org.acme.Topics connector.class=" + type);
+
+        String reason = TaskCheck.refusal(connector).orElseThrow();
+        connector.putAll(settings(reason.replaceAll(".*\\{|[,}]", "")));
+
+        assertEquals(Optional.empty(), TaskCheck.refusal(connector));
+        assertEquals("org.acme.Topics", connector.get("barnabas.topic.filter.class"));
+    }
+
+    @ParameterizedTest
     @CsvSource({"A->B.topics.blacklist, A->B.topics.exclude", "config.properties.blacklist, config.properties.exclude"})
     void shouldFindTheOldNamesInMirrorMakersFile(String oldName, String newName) {
         String reason = RemovedSettings.inMirrorMaker(Map.of(oldName, "a")).orElseThrow();
