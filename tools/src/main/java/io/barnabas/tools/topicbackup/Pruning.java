@@ -176,6 +176,10 @@ final class Pruning extends Report {
                 old.stream()
                         .map(run -> run.id() + ", from " + Run.time(run.endedMs()))
                         .toList());
+        if (old.stream().anyMatch(Run::hasCut)
+                && runs.stream().filter(Run::hasCut).allMatch(old::contains)) {
+            out.println("NO RUN WITH A CUT STAYS. A restore of transactional topics then needs --allow-inconsistent.");
+        }
         sentences("Runs that never finished, and have written nothing for a day", abandoned);
         sentences(
                 "Old runs that keep only these topics and the schemas, unless --topic or --include names the topics",

@@ -140,6 +140,11 @@ final class RestorePoint {
         }
         if (chosen == null) {
             noteOlderTopics(selection, ended);
+        } else if (main.unselected().keySet().stream().anyMatch(selection::matches)) {
+            notes.add("Run " + main.id() + " has not selected these topics, so they are not restored: "
+                    + Report.some(main.unselected().keySet().stream()
+                            .filter(selection::matches)
+                            .toList()) + ".");
         }
     }
 

@@ -120,6 +120,18 @@ class PruningTest {
     }
 
     @Test
+    void shouldSayThatItDeletesTheLastRunWithACut() throws Exception {
+        backups.cut = new Run.Cut(null, Set.of());
+        backups.run(100, log.write(1));
+        backups.cut = new Run.Cut("it was busy", Set.of());
+        backups.run(200, log);
+
+        prune(false, 1_000);
+
+        assertTrue(printed.toString(UTF_8).contains("NO RUN WITH A CUT STAYS"));
+    }
+
+    @Test
     void shouldFreeATopicOnlyWhenNoUnfinishedRunContinuesIt() throws Exception {
         String first = deleteScratchTopic().id();
         backups.store.begin(backups.nextId(), new BackupStore.Marker("cluster", Set.of(first), null, null));

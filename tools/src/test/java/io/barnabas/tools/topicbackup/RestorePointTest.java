@@ -167,6 +167,13 @@ class RestorePointTest {
         assertEquals(List.of("orders", "other"), RestorePoint.names(all.topics(), any -> true));
         assertEquals(List.of("orders"), RestorePoint.names(all.topics(), SavedTopic::wasEncrypted));
         assertTrue(all.notes().get(0).contains("has not selected these topics"), all.notes()::toString);
+        var ofRun = new RestorePoint(
+                backups.store,
+                backups.runs,
+                new Selection(Set.of(), null, null),
+                backups.runs.get(1),
+                RestorePoint.NO_CUT);
+        assertTrue(ofRun.notes().toString().contains("so they are not restored: orders."));
     }
 
     @Test

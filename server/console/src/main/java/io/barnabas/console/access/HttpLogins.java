@@ -123,7 +123,7 @@ public final class HttpLogins implements AutoCloseable {
                     new Client(request.clientAddress(), request.clientPort(), text.substring(0, Math.max(0, colon)));
             passwords.add(new Attempt(client, peer, text.substring(colon + 1), accepted, refused));
         } else if (!passwordMechanisms.isEmpty()) {
-            refused.accept(passwordRequired("Log in with the name and password of a Kafka user."));
+            refused.accept(passwordRequired("Sign in with the name and password of a Kafka user."));
         } else if (security.offers(OAUTHBEARER)) {
             refused.accept(tokenRequired(
                     "Open the console through its proxy for single sign-on, or send an OAuth token in the header"
