@@ -117,15 +117,7 @@ final class RestorePoint {
                                     later.accidents().contains(new Run.Accident(base.id(), Accidents.CREATED_AGAIN)));
             topics.put(name, new Growing(name, isNew ? null : base));
         }
-        for (Run run : runs) {
-            List<Growing> based = topics.values().stream()
-                    .filter(topic -> run.equals(topic.base))
-                    .toList();
-            if (!based.isEmpty()) {
-                Map<String, SavedTopic> index = store.topics(run.id());
-                based.forEach(topic -> topic.begin(index.get(topic.name)));
-            }
-        }
+        readBases();
         if (next.isPresent()) {
             newestUsed = Collections.max(List.of(newestUsed, next.get().id()), Run.ORDER);
             addLaterRecords();
@@ -140,11 +132,29 @@ final class RestorePoint {
         }
         if (chosen == null) {
             noteOlderTopics(selection, ended);
-        } else if (main.unselected().keySet().stream().anyMatch(selection::matches)) {
+        } else {
+            noteUnselected(selection);
+        }
+    }
+
+    private void readBases() throws IOException {
+        for (Run run : runs) {
+            List<Growing> based = topics.values().stream()
+                    .filter(topic -> run.equals(topic.base))
+                    .toList();
+            if (!based.isEmpty()) {
+                Map<String, SavedTopic> index = store.topics(run.id());
+                based.forEach(topic -> topic.begin(index.get(topic.name)));
+            }
+        }
+    }
+
+    private void noteUnselected(Selection selection) {
+        List<String> missing =
+                main.unselected().keySet().stream().filter(selection::matches).toList();
+        if (!missing.isEmpty()) {
             notes.add("Run " + main.id() + " has not selected these topics, so they are not restored: "
-                    + Report.some(main.unselected().keySet().stream()
-                            .filter(selection::matches)
-                            .toList()) + ".");
+                    + Report.some(missing) + ".");
         }
     }
 
