@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -178,11 +179,16 @@ class ConsoleMessagesIT {
             producer.flush();
         }
         browser.click("Resume");
-        await("the note", "document.getElementById('gaps').textContent.includes('Skipped 39,500 messages')");
+        await("the note", "document.getElementById('gaps').textContent.includes('Skipped')");
+        // A step also ends after a second, so a slow machine shows fewer messages before the gap.
+        int shown = browser.run("return keys.length").asInt();
+        String note = browser.run("return document.getElementById('gaps').textContent")
+                .asText();
+        assertTrue(note.contains(String.format(Locale.ROOT, "Skipped %,d messages", sent - shown)), note);
         look("tail-skipped");
         browser.open(
                 browser.run("return document.querySelector('#gaps a').href").asText());
-        browser.awaitText(sent - 39_500 + "@");
+        browser.awaitText(shown + "@");
         look("skipped");
 
         // Enter in the search keeps the tail.
