@@ -108,12 +108,14 @@ class BackupModelIT {
      *
      * @param seen what a consumer saw right after the run
      * @param isComplete false if the run has reported that it lacks topics or groups
+     * @param hasCut false if the run has reported that it has none, which only a killed broker may cause
      * @param mayLackTombstones whether the run has warned that it took too long to read {@link #TABLE}
      */
     private record Expected(
             Map<String, List<Log>> seen,
             Map<TopicPartition, List<Entry>> committed,
             boolean isComplete,
+            boolean hasCut,
             boolean mayLackTombstones) {}
 
     @Test
@@ -342,6 +344,8 @@ class BackupModelIT {
             assertFalse(each.said("truncated") || each.said("\tat "), each::transcript);
         }
         boolean isComplete = commands.stream().noneMatch(each -> each.said("NOT SAVED"));
+        boolean hasCut = commands.stream().noneMatch(each -> each.said("It has no cut"));
+        assertTrue(hasCut || fault == Fault.KILLED_BROKER, command::transcript);
         boolean mayLackTombstones =
                 commands.stream().anyMatch(each -> each.said("longer than its delete.retention.ms"));
         Map<TopicPartition, List<Entry>> history = new HashMap<>();
@@ -350,6 +354,7 @@ class BackupModelIT {
                 TOPICS.stream().collect(Collectors.toMap(topic -> topic, clients::read)),
                 history,
                 isComplete,
+                hasCut,
                 mayLackTombstones);
         files("runs").forEach(run -> runs.putIfAbsent(run, expected));
         if (mayLackTombstones) {
@@ -357,9 +362,14 @@ class BackupModelIT {
         }
     }
 
+    /** No transaction ends during a run, so the records of a run without a cut must be right, too. */
+    private String optionsFor(String run) {
+        return "--run " + run + (runs.get(run).hasCut ? "" : " --allow-inconsistent");
+    }
+
     private void restoreIntoRunningCluster(String run, Expected expected) {
         delete(clients.topics());
-        String options = "--all-groups --run " + run;
+        String options = "--all-groups " + optionsFor(run);
         if (expected.isComplete && (interruptedRestores == 0 || random.nextInt(3) == 0)) {
             try (RunningProcess slow = backup.restore(clients.bootstrap, options + " --rate-limit 0.005")) {
                 Await.until(
@@ -382,7 +392,7 @@ class BackupModelIT {
     private void restoreAsNewCluster(String run) throws IOException {
         try (Site restored = new Site(work, 2, 2)) {
             logs.of(restored.brokers);
-            restored.restore(backup, "--run " + run, 1, 2);
+            restored.restore(backup, optionsFor(run), 1, 2);
             restored.start(BARNABAS, 1, 2);
             check(run, restored.clients, (original, found) -> assertEquals(original, found, run));
             restored.brokers.assertNoErrorsOfOurs();
