@@ -191,8 +191,12 @@ final class Browser implements AutoCloseable {
         }
     }
 
+    /** WebDriver's own command for an element's text can take minutes for the 1,000 rows of a live tail. */
     private String text() throws IOException, InterruptedException {
-        return send("GET", find(CONTENT) + "/text", null).asText().replaceAll("\\s+", " ");
+        return run("return (document.querySelector('main') ?? document.body).innerText")
+                .asText()
+                .replaceAll("[\\s\\h]+", " ")
+                .strip();
     }
 
     String textOrFailure() {
