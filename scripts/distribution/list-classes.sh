@@ -113,6 +113,10 @@ wait_for "$http_port" $broker_pid "The broker's HTTP listener"
 metrics || fail "the broker does not serve its metrics"
 wait_for "$registry_port" $registry_pid "The schema registry"
 register || fail "the schema registry does not register a schema"
+mkdir "$work/backup"
+run_tool kafka-backup.sh --backup --topic classes --to "$work/backup"
+run_tool kafka-backup.sh --restore --execute --all-groups --topic classes --as restored --from "$work/backup"
+run kafka-backup.sh --verify --from "$work/backup"
 run_tool kafka-consumer-groups.sh --list
 run_tool kafka-consumer-groups.sh --describe --group classes
 run_tool kafka-consumer-groups.sh --reset-offsets --group classes --all-topics --to-earliest --execute
