@@ -82,6 +82,9 @@ class BackupModelIT {
     /** The last run before each re-creation of a topic, which pruning must keep. */
     private final Set<String> beforeAccidents = new HashSet<>();
 
+    /** Those of them that were old enough for pruning to keep only that topic and the schemas. */
+    private final Set<String> shrunk = new HashSet<>();
+
     private Site site;
     private Clients clients;
     private Backup backup;
@@ -267,7 +270,10 @@ class BackupModelIT {
             case PRUNING -> {
                 long halfOfHistory =
                         Duration.ofNanos(System.nanoTime() - startedNs).toSeconds() / 2;
-                expect(0, backup.from("--prune --execute --keep " + halfOfHistory + "s"));
+                String plan = expect(0, backup.from("--prune --execute --keep " + halfOfHistory + "s"));
+                beforeAccidents.stream()
+                        .filter(run -> plan.contains(run + ": " + EVENTS))
+                        .forEach(shrunk::add);
                 runs.keySet().retainAll(files("runs"));
             }
         }
@@ -402,7 +408,8 @@ class BackupModelIT {
     /** @param offsets gets the restored records with their offsets in the source, and the restored log */
     private void check(String run, Clients target, BiConsumer<Log, Log> offsets) {
         Expected expected = runs.get(run);
-        for (String topic : expected.isComplete ? TOPICS : target.topics()) {
+        List<String> kept = shrunk.contains(run) ? List.of(EVENTS, SCHEMAS) : TOPICS;
+        for (String topic : expected.isComplete ? kept : target.topics()) {
             List<Log> restored = target.read(topic);
             assertEquals(
                     expected.seen.get(topic).size(), restored.size(), "the partitions of " + topic + " in run " + run);
