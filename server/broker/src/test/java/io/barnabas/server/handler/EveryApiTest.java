@@ -54,6 +54,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -309,8 +310,13 @@ class EveryApiTest {
             long counted = reader.heapBytes() + handler(api).responseHeapBytes(request);
             ApiMessage response = responseTo(request, version, user);
             long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
-            Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-            long retained = heapOf(request, seen) + heapOf(response, seen);
+            // Counting shared objects only once takes most of the time, so it is done only if the simple sum is too
+            // large.
+            long retained = heapOf(request, any -> true) + heapOf(response, any -> true);
+            if (retained > counted + STATE_BYTES) {
+                Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+                retained = heapOf(request, seen::add) + heapOf(response, seen::add);
+            }
             long encoded = encodedBytes(response, version);
             if (Math.max(retained, encoded) > counted + STATE_BYTES
                     || allocated > ALLOCATED_PER_COUNTED_BYTE * counted + ALLOCATION_ALLOWANCE_BYTES) {
@@ -356,8 +362,8 @@ class EveryApiTest {
     }
 
     /** The heap of a message with compressed references, rounded up. It visits millions of objects, so it uses no streams. */
-    private static long heapOf(Object value, Set<Object> seen) {
-        if (value == null || !seen.add(value)) {
+    private static long heapOf(Object value, Predicate<Object> counts) {
+        if (value == null || !counts.test(value)) {
             return 0;
         } else if (value instanceof String text) {
             return 48L + text.length();
@@ -366,13 +372,13 @@ class EveryApiTest {
         } else if (value instanceof Message) {
             long bytes = 16;
             for (Field field : FilledRequests.FIELDS.get(value.getClass())) {
-                bytes += field.getType().isPrimitive() ? 8 : 4 + heapOf(new Slot(value, field).get(), seen);
+                bytes += field.getType().isPrimitive() ? 8 : 4 + heapOf(new Slot(value, field).get(), counts);
             }
             return bytes;
         } else if (value instanceof List<?> list) {
             long bytes = 40;
             for (Object element : list) {
-                bytes += 6 + heapOf(element, seen);
+                bytes += 6 + heapOf(element, counts);
             }
             return bytes;
         }
