@@ -1,5 +1,7 @@
 package io.barnabas.common;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +12,7 @@ import java.util.function.Supplier;
 /** Waits for conditions, with a deadline. */
 public final class Await {
     private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(60);
+    private static final int MAX_STRETCH = 3;
 
     private Await() {}
 
@@ -21,10 +24,10 @@ public final class Await {
 
     /** Waits for other threads of this process. An exception of the condition fails the test at once. */
     public static void until(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + DEFAULT_LIMIT.toNanos();
+        long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError(timeOut(what, DEFAULT_LIMIT));
+            if (isOver(startNs, DEFAULT_LIMIT)) {
+                throw new AssertionError(timeOut(what, startNs));
             }
             backOff(5);
         }
@@ -32,9 +35,9 @@ public final class Await {
 
     /** Waits for other processes, which may refuse requests meanwhile. After {@code limit}, fails with {@code what} and the state. */
     public static void until(String what, Duration limit, Condition condition, Supplier<String> state) {
-        long deadline = System.nanoTime() + limit.toNanos();
+        long startNs = System.nanoTime();
         Exception last = null;
-        while (System.nanoTime() < deadline) {
+        while (!isOver(startNs, limit)) {
             try {
                 if (condition.holds()) {
                     return;
@@ -42,9 +45,10 @@ public final class Await {
             } catch (Exception e) {
                 last = e;
             }
-            backOff(20);
+            // A check may send requests or load a page, which takes CPU time from the work that it waits for.
+            backOff((int) Math.max(20, Math.min(since(startNs).toMillis() / 10, 200)));
         }
-        throw new AssertionError(timeOut(what, limit) + "\n" + state.get(), last);
+        throw new AssertionError(timeOut(what, startNs) + "\n" + state.get(), last);
     }
 
     public static void until(String what, Duration limit, Condition condition) {
@@ -60,7 +64,24 @@ public final class Await {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms));
     }
 
-    private static String timeOut(String what, Duration limit) {
-        return "waited " + limit.toSeconds() + " s for: " + what;
+    /**
+     * Whether a wait that began at this {@link System#nanoTime} should give up. A limit of a minute or more checks nothing but that the
+     * test does not hang. While several tests share the cores, a thread gets a tenth of one, so such a limit grows with the load.
+     */
+    public static boolean isOver(long startNs, Duration limit) {
+        double elapsed = (double) since(startNs).toNanos() / limit.toNanos();
+        if (elapsed < 1 || limit.compareTo(DEFAULT_LIMIT) < 0) {
+            return elapsed >= 1;
+        }
+        OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
+        return elapsed >= Math.min(system.getSystemLoadAverage() / system.getAvailableProcessors(), MAX_STRETCH);
+    }
+
+    private static Duration since(long startNs) {
+        return Duration.ofNanos(System.nanoTime() - startNs);
+    }
+
+    private static String timeOut(String what, long startNs) {
+        return "waited " + since(startNs).toSeconds() + " s for: " + what;
     }
 }

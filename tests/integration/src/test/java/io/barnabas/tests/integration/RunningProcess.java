@@ -186,8 +186,11 @@ public final class RunningProcess implements AutoCloseable {
     /** Waits until the process has exited and its output is read. Returns the exit code. */
     public int awaitExit(Duration limit) {
         try {
-            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError(name + " did not end within " + limit + "\n" + transcript());
+            long startNs = System.nanoTime();
+            while (!process.waitFor(Math.min(limit.toMillis(), 1_000), TimeUnit.MILLISECONDS)) {
+                if (Await.isOver(startNs, limit)) {
+                    throw new AssertionError(name + " did not end within " + limit + "\n" + transcript());
+                }
             }
             joinReaders();
             return process.exitValue();

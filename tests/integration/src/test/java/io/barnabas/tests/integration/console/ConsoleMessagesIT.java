@@ -207,8 +207,14 @@ class ConsoleMessagesIT {
     }
 
     private void awaitEachMessageOnce() throws Exception {
-        await("the tail has " + sent + " messages", "new Set(keys).size === " + sent);
-        assertEquals(sent, browser.run("return keys.length").asInt());
+        // The limit is for each step of the tail, because a busy machine needs minutes for all of them.
+        int shown = 0;
+        while (shown < sent) {
+            await("the tail has more than " + shown + " of " + sent + " messages", "keys.length > " + shown);
+            shown = browser.run("return keys.length").asInt();
+        }
+        assertEquals(sent, shown);
+        assertEquals(sent, browser.run("return new Set(keys).size").asInt());
     }
 
     private void sendADeadLetterToItsAvroTopic() throws Exception {
@@ -347,7 +353,8 @@ class ConsoleMessagesIT {
             }
         }
         if (browser.run("return document.querySelectorAll('tr').length < 200").asBoolean()) {
-            browser.run(axe + ";\nreturn axe.run().then((result) => result.violations.map((rule) => rule.id))")
+            browser.run(axe + ";\nreturn axe.run({ resultTypes: ['violations'] })"
+                            + ".then((result) => result.violations.map((rule) => rule.id))")
                     .forEach(rule -> faults.add(name + ": " + rule.asText()));
         }
     }
