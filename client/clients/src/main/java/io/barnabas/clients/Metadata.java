@@ -36,6 +36,9 @@ public final class Metadata {
     private Set<String> topics = new LinkedHashSet<>();
 
     @GuardedBy("this")
+    private Set<String> temporaryTopics = Set.of();
+
+    @GuardedBy("this")
     private Predicate<String> used = topic -> true;
 
     @GuardedBy("this")
@@ -123,6 +126,14 @@ public final class Metadata {
         allTopics = false;
     }
 
+    /** Also requests the metadata of these topics, until the next call replaces them. */
+    public synchronized void setTemporaryTopics(Set<String> names) {
+        names.forEach(Metadata::throwIfTooLong);
+        temporaryTopics = Set.copyOf(names);
+        // What is known of a topic that has not been requested lately may be stale.
+        updateRequested |= !allTopics && !topics.containsAll(names);
+    }
+
     /** One name that cannot be serialized would prevent the updates of all topics. */
     private static void throwIfTooLong(String topic) {
         if (ClientConfigs.isTooLong(topic)) {
@@ -205,7 +216,9 @@ public final class Metadata {
         } else {
             topics.removeIf(used.negate());
             List<MetadataRequestData.MetadataRequestTopic> asked = new ArrayList<>();
-            for (String topic : topics) {
+            Set<String> names = new LinkedHashSet<>(topics);
+            names.addAll(temporaryTopics);
+            for (String topic : names) {
                 asked.add(new MetadataRequestData.MetadataRequestTopic().setName(topic));
             }
             request.setTopics(asked);

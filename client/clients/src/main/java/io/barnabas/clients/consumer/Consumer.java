@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reads partitions that a group assigns ({@link #subscribe(Collection)}) or that the application selects ({@link
@@ -271,6 +272,99 @@ public final class Consumer<K, V> implements AutoCloseable {
                         return positions.isSettled(partition);
                     });
             return positions.offset(partition);
+        } finally {
+            access.exit();
+        }
+    }
+
+    /**
+     * Makes {@link #poll} return no records of these partitions until they are resumed. The consumer keeps them, unless a rebalance
+     * revokes them. A partition that is assigned anew is not paused.
+     *
+     * @throws IllegalStateException when a partition is not assigned
+     */
+    public void pause(Collection<TopicPartition> partitions) {
+        setPaused(partitions, true);
+    }
+
+    /**
+     * Continues these partitions at their positions, if they are paused.
+     *
+     * @throws IllegalStateException when a partition is not assigned
+     */
+    public void resume(Collection<TopicPartition> partitions) {
+        setPaused(partitions, false);
+    }
+
+    private void setPaused(Collection<TopicPartition> partitions, boolean paused) {
+        access.enter();
+        try {
+            positions.setPaused(partitions, paused);
+        } finally {
+            access.exit();
+        }
+    }
+
+    /** The assigned partitions that are paused. */
+    public Set<TopicPartition> paused() {
+        access.enter();
+        try {
+            return positions.partitions().stream().filter(positions::isPaused).collect(Collectors.toUnmodifiableSet());
+        } finally {
+            access.exit();
+        }
+    }
+
+    /** As {@link #beginningOffsets(Collection, Duration)}. */
+    public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions) {
+        return beginningOffsets(partitions, apiTimeout);
+    }
+
+    /** The log start offsets. The partitions need not be assigned. */
+    public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+        return bounds(partitions, OffsetResetStrategy.EARLIEST, timeout);
+    }
+
+    /** As {@link #endOffsets(Collection, Duration)}. */
+    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
+        return endOffsets(partitions, apiTimeout);
+    }
+
+    /**
+     * The offsets after the last records that this consumer can read: the high watermarks, or with {@code read_committed} the last
+     * stable offsets. The partitions need not be assigned.
+     */
+    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+        return bounds(partitions, OffsetResetStrategy.LATEST, timeout);
+    }
+
+    private Map<TopicPartition, Long> bounds(
+            Collection<TopicPartition> partitions, OffsetResetStrategy end, Duration timeout) {
+        access.enter();
+        try {
+            return parts.offsets.bounds(partitions, end, Waiter.millis(timeout));
+        } finally {
+            access.exit();
+        }
+    }
+
+    /** As {@link #offsetsForTimes(Map, Duration)}. */
+    public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(Map<TopicPartition, Long> timestamps) {
+        return offsetsForTimes(timestamps, apiTimeout);
+    }
+
+    /**
+     * Finds in each partition the first record whose timestamp is at least the given one. The partitions need not be assigned.
+     *
+     * @param timestamps ms since the epoch
+     * @return null for a partition without such a record
+     * @throws IllegalArgumentException when a time is negative
+     */
+    public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(
+            Map<TopicPartition, Long> timestamps, Duration timeout) {
+        access.enter();
+        try {
+            return parts.offsets.forTimes(timestamps, Waiter.millis(timeout));
         } finally {
             access.exit();
         }

@@ -19,6 +19,7 @@ final class ConsumerParts<K, V> {
     final Waiter waiter;
     final PositionUpdates updates;
     final ClusterQueries queries;
+    final OffsetQueries offsets;
     final PollLoop<K, V> loop;
     /** Null without a group, as are the commits. */
     final ConsumerCoordinator coordinator;
@@ -49,6 +50,8 @@ final class ConsumerParts<K, V> {
                 config.retryBackoff().initialMs());
         queries = new ClusterQueries(
                 client, waiter, config.requestTimeoutMs(), config.flag(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS));
+        offsets = new OffsetQueries(
+                client, metadata, lookup, waiter, config.retryBackoff().initialMs());
         fetcher = new Fetcher(config, client, metadata, positions, config.requestTimeoutMs(), log);
         loop = new PollLoop<>(
                 config, client, metadata, waiter, subscriptions, positions, updates, coordinator, fetcher, reader);

@@ -86,7 +86,7 @@ final class Fetcher {
             Node leader = metadata.cluster().leader(partition);
             if (leader == null) {
                 metadata.requestUpdate();
-            } else if (!fetchingNodes.contains(leader.id()) && buffered.hasRoomFor(leader.id())) {
+            } else if (!fetchingNodes.contains(leader.id()) && buffered.hasRoomFor(leader.id(), partition)) {
                 byLeader.computeIfAbsent(leader, node -> new ArrayList<>()).add(partition);
             }
         }

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Asks the leaders of partitions which offset belongs to a time, the beginning or the end. */
@@ -29,7 +30,7 @@ final class OffsetLookup {
 
     /** Receives the result of each partition. */
     interface Sink {
-        void found(TopicPartition partition, long offset);
+        void found(TopicPartition partition, OffsetAndTimestamp offset);
 
         void failed(TopicPartition partition);
     }
@@ -123,13 +124,12 @@ final class OffsetLookup {
     }
 
     private void settle(TopicPartition partition, ListOffsetsPartitionResponse result, Sink sink) {
-        Errors error = Errors.forCode(result.errorCode());
-        if (error == Errors.NONE) {
-            sink.found(partition, result.offset());
+        if (result.errorCode() == Errors.NONE.code()) {
+            Optional<Integer> epoch = result.leaderEpoch() < 0 ? Optional.empty() : Optional.of(result.leaderEpoch());
+            sink.found(partition, new OffsetAndTimestamp(result.offset(), result.timestamp(), epoch));
         } else {
-            if (error.retriable()) {
-                metadata.requestUpdate();
-            }
+            // The metadata names a new leader, or ends the wait if the permission for the topic is gone.
+            metadata.requestUpdate();
             sink.failed(partition);
         }
     }

@@ -101,8 +101,8 @@ final class PositionUpdates {
         }
         lookup.sendRequest(timestamps, new OffsetLookup.Sink() {
                     @Override
-                    public void found(TopicPartition partition, long offset) {
-                        positions.found(partition, due.get(partition), offset);
+                    public void found(TopicPartition partition, OffsetAndTimestamp offset) {
+                        positions.found(partition, due.get(partition), offset.offset());
                     }
 
                     @Override

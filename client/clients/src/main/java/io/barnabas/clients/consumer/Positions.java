@@ -28,6 +28,7 @@ final class Positions {
         private boolean validate;
         private int validatedEpoch = NO_EPOCH;
         private boolean beingRevoked;
+        private boolean paused;
 
         private void settle(long settled, int epoch) {
             offset = settled;
@@ -40,7 +41,7 @@ final class Positions {
         }
 
         private boolean isReadable() {
-            return offset != UNKNOWN && !beingRevoked && !validate;
+            return offset != UNKNOWN && !beingRevoked && !validate && !paused;
         }
     }
 
@@ -213,6 +214,16 @@ final class Positions {
     /** Stops returning records of these partitions, because they are being revoked. */
     void revoking(Collection<TopicPartition> partitions) {
         partitions.forEach(partition -> progress(partition).beingRevoked = true);
+    }
+
+    /** Changes none of the partitions if one of them is not assigned. */
+    void setPaused(Collection<TopicPartition> partitions, boolean paused) {
+        partitions.stream().map(this::progress).toList().forEach(progress -> progress.paused = paused);
+    }
+
+    boolean isPaused(TopicPartition partition) {
+        Progress progress = byPartition.get(partition);
+        return progress != null && progress.paused;
     }
 
     /** Whether records of the partition may be returned. */

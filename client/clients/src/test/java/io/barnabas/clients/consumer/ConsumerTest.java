@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.clients.FakeBroker;
+import io.barnabas.clients.errors.TimeoutException;
 import io.barnabas.clients.serialization.Deserializers;
 import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -232,6 +234,88 @@ class ConsumerTest {
                     List.of("0@0 v", "0@1 v", "1@0 v", "1@1 v"),
                     read(consumer, 4).stream().sorted().toList());
             assertEquals(List.of("0@2 v", "0@3 v", "0@4 v", "0@5 v"), read(consumer, 4));
+        }
+    }
+
+    @Test
+    void shouldReadOtherPartitionsDuringAPauseAndFetchNothingTwice() {
+        writeBatches(ORDERS_0, 3, 100);
+        try (Consumer<String, String> consumer = connectForSmallSteps()) {
+            // Given two responses for the first partition, which is all that a broker has room for
+            read(consumer, 1);
+            awaitFetch("0@100 1@0");
+            writeBatches(ORDERS_1, 1, 2);
+
+            // When
+            consumer.pause(List.of(ORDERS_0));
+
+            // Then
+            assertEquals(Set.of(ORDERS_0), consumer.paused());
+            assertEquals(List.of("1@0 v", "1@1 v"), read(consumer, 2));
+            assertTrue(consumer.poll(Duration.ofMillis(20)).isEmpty());
+            for (int offset = 1; offset < 300; offset++) {
+                consumer.resume(List.of(ORDERS_0));
+                assertEquals(List.of("0@" + offset + " v"), read(consumer, 1));
+                consumer.pause(List.of(ORDERS_0));
+                assertTrue(consumer.poll(Duration.ZERO).isEmpty());
+            }
+            assertEquals(
+                    List.of("0@0", "0@100", "0@200"),
+                    fetches.stream()
+                            .map(request -> request.split(" ")[0])
+                            .filter(wanted -> wanted.startsWith("0@") && !wanted.equals("0@300"))
+                            .toList());
+        }
+    }
+
+    @Test
+    void shouldFollowASeekDuringAPause() {
+        writeBatches(ORDERS_0, 1, 5);
+        try (Consumer<String, String> consumer = connectForSmallSteps()) {
+            read(consumer, 3);
+            consumer.pause(List.of(ORDERS_0));
+            assertTrue(consumer.poll(Duration.ZERO).isEmpty());
+
+            consumer.seek(ORDERS_0, 1);
+            consumer.resume(List.of(ORDERS_0));
+
+            assertEquals(List.of("0@1 v", "0@2 v", "0@3 v", "0@4 v"), read(consumer, 4));
+        }
+    }
+
+    @Test
+    void shouldPauseNothingIfOnePartitionIsNotAssigned() {
+        try (Consumer<String, String> consumer = connect()) {
+            consumer.assign(List.of(ORDERS_0));
+
+            assertThrows(IllegalStateException.class, () -> consumer.pause(List.of(ORDERS_0, ORDERS_1)));
+
+            assertEquals(Set.of(), consumer.paused());
+        }
+    }
+
+    @Test
+    void shouldAskAgainForTheOffsetsOfUnassignedPartitionsAfterALostConnection() {
+        logStart = 3;
+        write(ORDERS_0, 3, "a", "b");
+        broker.serve(ApiKeys.LIST_OFFSETS, request -> {
+            broker.serve(ApiKeys.LIST_OFFSETS, this::onListOffsets);
+            return null;
+        });
+        try (Consumer<String, String> consumer = connect()) {
+            assertEquals(Map.of(ORDERS_0, 5L, ORDERS_1, 3L), consumer.endOffsets(List.of(ORDERS_0, ORDERS_1)));
+            assertEquals(Map.of(ORDERS_0, 3L), consumer.beginningOffsets(List.of(ORDERS_0)));
+            assertEquals(Set.of(), consumer.assignment());
+        }
+    }
+
+    @Test
+    void shouldRefuseANegativeTimeAndGiveUpOnAMissingPartition() {
+        try (Consumer<String, String> consumer = connect()) {
+            assertThrows(IllegalArgumentException.class, () -> consumer.offsetsForTimes(Map.of(ORDERS_0, -1L)));
+            assertThrows(
+                    TimeoutException.class,
+                    () -> consumer.endOffsets(List.of(new TopicPartition("orders", 2)), Duration.ofMillis(50)));
         }
     }
 

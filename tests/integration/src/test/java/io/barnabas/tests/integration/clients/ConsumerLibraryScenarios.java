@@ -11,15 +11,22 @@ import io.barnabas.clients.consumer.Consumer;
 import io.barnabas.clients.consumer.ConsumerRebalanceListener;
 import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
+import io.barnabas.clients.consumer.OffsetAndTimestamp;
 import io.barnabas.clients.consumer.WakeupException;
 import io.barnabas.clients.producer.Producer;
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.common.Await;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.tests.integration.Installation;
 import io.barnabas.tests.integration.Product;
+import io.barnabas.tests.integration.RunningProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +34,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -92,6 +102,63 @@ abstract class ConsumerLibraryScenarios extends ClientLibraryFixture {
             assertEquals(
                     10, consumer.committed(Set.of(partition)).get(partition).offset());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read_uncommitted", "read_committed"})
+    void shouldFindTheSameOffsetsAsKafkasConsumer(String isolation) {
+        // Given three records of which the first is deleted, and then an open transaction
+        String topic = newTopic(1);
+        TopicPartition ours = new TopicPartition(topic, 0);
+        var theirs = new org.apache.kafka.common.TopicPartition(topic, 0);
+        long now = System.currentTimeMillis();
+        Map<String, String> settings = Map.of("isolation.level", isolation);
+        try (Producer<String, String> plain = producer(Map.of());
+                Producer<String, String> open = producer(Map.of("transactional.id", topic));
+                Consumer<String, String> consumer = consumer(settings);
+                var kafka = new KafkaConsumer<>(
+                        new HashMap<>(settings(settings)), new StringDeserializer(), new StringDeserializer())) {
+            for (long time : List.of(now, now + 10, now + 20)) {
+                get(plain.send(new ProducerRecord<>(topic, 0, time, "key", "value", List.of())));
+            }
+            get(admin().deleteRecords(Map.of(ours, 1L)).get(ours));
+            open.initTransactions();
+            open.beginTransaction();
+            get(open.send(new ProducerRecord<>(topic, 0, now + 30, "key", "value", List.of())));
+
+            // When, then
+            long end = isolation.equals("read_committed") ? 3 : 4;
+            assertEquals(Map.of(ours, 1L), consumer.beginningOffsets(List.of(ours)));
+            assertEquals(Map.of(ours, end), consumer.endOffsets(List.of(ours)));
+            assertEquals(Map.of(theirs, end), kafka.endOffsets(List.of(theirs)));
+            for (long time : List.of(0L, now + 10, now + 11, now + 30, now + 31)) {
+                var expected = kafka.offsetsForTimes(Map.of(theirs, time)).get(theirs);
+                assertEquals(
+                        Collections.singletonMap(
+                                ours,
+                                expected == null
+                                        ? null
+                                        : new OffsetAndTimestamp(
+                                                expected.offset(), expected.timestamp(), expected.leaderEpoch())),
+                        consumer.offsetsForTimes(Map.of(ours, time)));
+            }
+        }
+    }
+
+    @Test
+    void shouldRunTheExampleOfTheGuide(@TempDir Path work) throws IOException {
+        String guide = Files.readString(Installation.HOME.resolve("docs/client-library.md"));
+        Files.writeString(work.resolve("Orders.java"), block(guide, "java"));
+
+        RunningProcess orders = Installation.run(work, "kafka-run-class.sh", "Orders.java", bootstrap());
+
+        assertEquals(0, orders.awaitExit(LIMIT), orders::transcript);
+        assertEquals(block(guide, "console").lines().skip(1).toList(), orders.out(), orders::transcript);
+    }
+
+    private static String block(String page, String language) {
+        int start = page.indexOf('\n', page.indexOf("```" + language)) + 1;
+        return page.substring(start, page.indexOf("```", start));
     }
 
     @Test
