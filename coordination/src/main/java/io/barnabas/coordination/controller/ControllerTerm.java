@@ -456,9 +456,9 @@ final class ControllerTerm {
         decision.records().forEach(dependencies.metrics()::onRecord);
         decision.records().forEach(this::replay);
         kafka.effects(decision).forEach(effect -> effect.accept(effects));
-        if (task.failures() > 0
-                && decision.records().stream().anyMatch(ControllerRecord.TopicRemoved.class::isInstance)) {
-            // The topic may have been created again while it was still known here.
+        if (decision.records().stream().anyMatch(ControllerRecord.TopicRemoved.class::isInstance)) {
+            // A topic's name is free before all writes of the decision are done. If a client has used it since, the
+            // watcher has mistaken the new topic for the known one.
             watcher.readTopicsAndDeletions();
         }
         List<ControllerEvent> followUps = decision.followUps();

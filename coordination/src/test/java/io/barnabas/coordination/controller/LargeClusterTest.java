@@ -272,17 +272,8 @@ class LargeClusterTest {
     @Test
     void shouldNotDeleteANewTopicWhenTheReplyToTheOldOnesDeletionIsLost() {
         // Given
-        StubCluster cluster = new StubCluster(2);
-        cluster.addTopics("t", 1, 1, p -> List.of(0));
-        cluster.start(0);
-        byte[] again = "{\"version\":2,\"partitions\":{\"0\":[1]}}".getBytes(java.nio.charset.StandardCharsets.UTF_8);
-        cluster.server.write(List.of(Write.create("/config/topics/t0", null)));
+        StubCluster cluster = recreatingT0(1);
         cluster.stores.get(0).loseReplies(2);
-        cluster.server.observe(writes -> {
-            if (writes.contains(Write.delete(TopicZNode.path("t0"), -1))) {
-                cluster.server.write(List.of(Write.create(TopicZNode.path("t0"), again)));
-            }
-        });
 
         // When
         cluster.server.write(List.of(Write.create(DeleteTopicsZNode.path("t0"), null)));
@@ -291,5 +282,35 @@ class LargeClusterTest {
         // Then
         assertNull(cluster.server.peek(DeleteTopicsZNode.path("t0")));
         assertEquals(1, cluster.state("t0", 0).leader());
+    }
+
+    @Test
+    void shouldLeadANewTopicThatIsCreatedWhileOthersAreStillBeingDeleted() {
+        // Given. The deletion of t1 takes more requests, because it has no znode for its settings.
+        StubCluster cluster = recreatingT0(2);
+
+        // When
+        cluster.server.write(List.of(
+                Write.create(DeleteTopicsZNode.path("t0"), null), Write.create(DeleteTopicsZNode.path("t1"), null)));
+        cluster.timeline.advance(100);
+
+        // Then
+        assertNull(cluster.server.peek(TopicZNode.path("t1")));
+        assertEquals(1, cluster.state("t0", 0).leader());
+    }
+
+    /** The topics are on broker 0. As soon as t0 is gone, a client creates it on broker 1. */
+    private static StubCluster recreatingT0(int topics) {
+        StubCluster cluster = new StubCluster(2);
+        cluster.addTopics("t", topics, 1, p -> List.of(0));
+        cluster.start(0);
+        byte[] again = "{\"version\":2,\"partitions\":{\"0\":[1]}}".getBytes(java.nio.charset.StandardCharsets.UTF_8);
+        cluster.server.write(List.of(Write.create("/config/topics/t0", null)));
+        cluster.server.observe(writes -> {
+            if (writes.contains(Write.delete(TopicZNode.path("t0"), -1))) {
+                cluster.server.write(List.of(Write.create(TopicZNode.path("t0"), again)));
+            }
+        });
+        return cluster;
     }
 }
