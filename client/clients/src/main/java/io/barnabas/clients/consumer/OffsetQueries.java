@@ -2,6 +2,8 @@ package io.barnabas.clients.consumer;
 
 import io.barnabas.clients.Metadata;
 import io.barnabas.clients.NetworkClient;
+import io.barnabas.clients.errors.TimeoutException;
+import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,8 +55,10 @@ final class OffsetQueries {
         metadata.setTemporaryTopics(
                 timestamps.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet()));
         try {
-            waiter.await("the offsets of " + timestamps.size() + " partitions were found", timeoutMs, query::advance);
+            waiter.await("all offsets were found", timeoutMs, query::advance);
             return query.found;
+        } catch (TimeoutException e) {
+            throw new TimeoutException(e.getMessage() + ". " + query.obstacle());
         } finally {
             metadata.setTemporaryTopics(Set.of());
         }
@@ -78,6 +82,19 @@ final class OffsetQueries {
                 unsent.keySet().removeAll(lookup.sendRequest(unsent, this));
             }
             return found.size() == timestamps.size();
+        }
+
+        /** Explains the first partition without an offset. */
+        String obstacle() {
+            TopicPartition partition = timestamps.keySet().stream()
+                    .filter(asked -> !found.containsKey(asked))
+                    .sorted()
+                    .findFirst()
+                    .orElseThrow();
+            Node leader = metadata.cluster().leader(partition);
+            return leader == null
+                    ? "No leader of " + partition + " is known. Check that the partition exists and its brokers run."
+                    : "Broker " + leader.id() + " has sent none for " + partition + ". Check that it runs.";
         }
 
         @Override

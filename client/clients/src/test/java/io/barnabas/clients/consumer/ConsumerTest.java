@@ -313,9 +313,10 @@ class ConsumerTest {
     void shouldRefuseANegativeTimeAndGiveUpOnAMissingPartition() {
         try (Consumer<String, String> consumer = connect()) {
             assertThrows(IllegalArgumentException.class, () -> consumer.offsetsForTimes(Map.of(ORDERS_0, -1L)));
-            assertThrows(
+            TimeoutException timeout = assertThrows(
                     TimeoutException.class,
                     () -> consumer.endOffsets(List.of(new TopicPartition("orders", 2)), Duration.ofMillis(50)));
+            assertTrue(timeout.getMessage().contains("No leader of orders-2 is known"), timeout::getMessage);
         }
     }
 
