@@ -29,7 +29,7 @@ final class ClientsReport extends Report {
     void print(ClientList list, List<ClientLoad> rows, boolean isFeatureOn) {
         List<ClientLoad> shown = rows.subList(0, Math.min(rows.size(), options.maxRows()));
         if (options.json) {
-            out.println(ascii(json(list, shown, isFeatureOn).toString()));
+            json(list, shown, isFeatureOn).println(out);
             return;
         }
         if (options.exposed) {
@@ -139,19 +139,5 @@ final class ClientsReport extends Report {
 
     private static double rounded(double value) {
         return Math.round(value * 1_000) / 1_000.0;
-    }
-
-    /** Escapes more than JSON requires, because terminals also obey DEL and the C1 controls. A parser gets the same names. */
-    private static String ascii(String json) {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < json.length(); i++) {
-            char c = json.charAt(i);
-            if (c <= '~') {
-                text.append(c);
-            } else {
-                text.append(String.format("\\u%04x", (int) c));
-            }
-        }
-        return text.toString();
     }
 }
