@@ -109,7 +109,7 @@
     <kerby.version>2.1.2</kerby.version>
     <log4j.version>2.25.4</log4j.version>
     <lz4.version>1.16.0</lz4.version>
-    <!-- docs/security.md and scripts/benchmark/tls.py must name the version of netty-tcnative that Netty's BOM has. -->
+    <!-- docs/secure/tls-and-logins.md and scripts/benchmark/tls.py must name the version of netty-tcnative that Netty's BOM has. -->
     <netty.version>4.2.22.Final</netty.version>
     <!-- The last release that runs on JDK 17. -->
     <opensearch.version>2.19.6</opensearch.version>

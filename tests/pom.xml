@@ -58,7 +58,7 @@
 
   <profiles>
     <profile>
-      <!-- Faults by the hour. docs/development.md has the commands. -->
+      <!-- Faults by the hour. docs/internals/development.md has the commands. -->
       <id>soak</id>
       <properties>
         <tests.profile>soak</tests.profile>

@@ -92,7 +92,7 @@
       <scope>test</scope>
     </dependency>
     <!-- BoringSSL takes less CPU time than the JDK's TLS. It is optional, because each platform needs a jar of its own:
-         docs/security.md tells how to add it to libs/. -->
+         docs/secure/tls-and-logins.md tells how to add it to libs/. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-classes</artifactId>

@@ -1,4 +1,4 @@
-# One broker with its console, and a schema registry. docs/containers.md says how to build the image.
+# One broker with its console, and a schema registry. docs/deploy/containers.md says how to build the image.
 #
 #   docker compose -f config/compose/one-broker.yaml up --wait
 #   docker compose -f config/compose/one-broker.yaml down          keeps the data; "down --volumes" deletes them

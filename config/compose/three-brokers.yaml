@@ -1,4 +1,4 @@
-# Three brokers and three ZooKeeper servers. One of each may stop. docs/containers.md says how to build the image.
+# Three brokers and three ZooKeeper servers. One of each may stop. docs/deploy/containers.md says how to build the image.
 #
 #   docker compose -f config/compose/three-brokers.yaml up --wait
 #   docker compose -f config/compose/three-brokers.yaml stop broker-2     watch the console; "up --wait" brings it back

@@ -11,9 +11,9 @@ import statistics
 import chart
 from selections import SUMMARY, TABLES, THROUGHPUT
 
-RAW = "docs/performance.json"
-DETAILS = "docs/benchmarks.md"
-DOCUMENTS = ("README.md", "docs/performance.md", DETAILS)
+RAW = "docs/reference/performance.json"
+DETAILS = "docs/reference/benchmarks.md"
+DOCUMENTS = ("README.md", "docs/reference/performance.md", DETAILS)
 REGION = re.compile(r"(<!-- bench:(\S+) -->\n).*?(<!-- /bench:\2 -->)", re.DOTALL)
 # These figures describe the measurement and not a product.
 NO_WINNER = ("the limit's CPU s per GB", "records of the warm-up", "standbys that were ready", "the codec alone", "TCP alone, MB per second")

@@ -83,6 +83,7 @@ class ReportTest(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             top = Path(folder)
             (top / "docs/images").mkdir(parents=True)
+            (top / "docs/reference").mkdir()
             for file, names in zip(report.DOCUMENTS, (["summary"], ["behind", *report.TABLES], ["run", "start,memory"])):
                 (top / file).write_text("".join(f"<!-- bench:{name} -->\n<!-- /bench:{name} -->\n" for name in names))
 

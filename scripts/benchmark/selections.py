@@ -1,4 +1,4 @@
-"""The figures that the README and docs/performance.md show, in words for operators. Each has its label, unit, part and name."""
+"""The figures that the README and docs/reference/performance.md show, in words for operators. Each has its label, unit, part and name."""
 
 THREE = "3 brokers, RF=3: "
 SUMMARY = (

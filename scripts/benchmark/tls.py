@@ -46,7 +46,7 @@ def make_key_store(folder):
 
 
 def fetch_boringssl(folder):
-    """The optional jars of docs/security.md, from Maven Central."""
+    """The optional jars of docs/secure/tls-and-logins.md, from Maven Central."""
     processor = platform.machine().replace("aarch64", "aarch_64")
     for artifact in (f"classes:{TCNATIVE}", f"boringssl-static:{TCNATIVE}:jar:linux-{processor}"):
         subprocess.run(["mvn", "-B", "-q", "-N", "dependency:copy", f"-DoutputDirectory={folder}",

@@ -1,4 +1,4 @@
-# Images that replace those of Apache, Confluent and Bitnami in compose files: docs/containers.md.
+# Images that replace those of Apache, Confluent and Bitnami in compose files: docs/deploy/containers.md.
 #
 #   mvn -B package -DskipTests
 #   docker build -t barnabas -f scripts/container/Dockerfile .

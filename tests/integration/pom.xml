@@ -171,7 +171,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The oldest server that docs/zookeeper.md names. -->
+            <!-- The oldest server that docs/deploy/zookeeper.md names. -->
             <id>old-zookeeper</id>
             <phase>pre-integration-test</phase>
             <goals>

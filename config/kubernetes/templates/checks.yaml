@@ -10,7 +10,7 @@
   {{- fail "The name of the release becomes part of host names. Choose one that begins with a letter, has no dot, and has at most 40 characters." }}
 {{- end }}
 {{- if not .Values.image }}
-  {{- fail "image is not set, and none has been published. Build and push one as docs/containers.md says, and add --set image=REGISTRY/barnabas:TAG." }}
+  {{- fail "image is not set, and none has been published. Build and push one as docs/deploy/containers.md says, and add --set image=REGISTRY/barnabas:TAG." }}
 {{- end }}
 
 {{- $passwords := list }}
@@ -109,7 +109,7 @@
   {{- end }}
 {{- end }}
 {{- if and $zookeeper.external.connect (lookup "apps/v1" "StatefulSet" $namespace (printf "%s-zookeeper" $name)) }}
-  {{- fail "zookeeper.external.connect would remove the ZooKeeper that has this cluster's topics. Remove the value. To move them, uninstall first, and see docs/backup.md." }}
+  {{- fail "zookeeper.external.connect would remove the ZooKeeper that has this cluster's topics. Remove the value. To move them, uninstall first, and see docs/operate/backup-zookeeper.md." }}
 {{- end }}
 
 {{- /* Every namespace has this ConfigMap, so it shows that Helm can look. A parent chart may still create the Secrets. */}}

@@ -179,7 +179,7 @@ tests:
               description: >-
                 The consumers are slower than the producers, or they have stopped. To see them (for a share group, use kafka-share-groups.sh):
                 bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group 'it'"'"'s "$(id)" --group b�'
-              runbook_url: docs/runbook.md#kafkaconsumerlaggrows
+              runbook_url: docs/repair/alerts.md#kafkaconsumerlaggrows
       - alertname: KafkaConsumersMissing
         eval_time: 40m
         exp_alerts:
@@ -190,7 +190,7 @@ tests:
                 Start the consumers. If nobody needs the group, this deletes it with its committed offsets
                 (for a share group, use kafka-share-groups.sh):
                 bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --delete --group 'it'"'"'s "$(id)" --group b�'
-              runbook_url: docs/runbook.md#kafkaconsumersmissing
+              runbook_url: docs/repair/alerts.md#kafkaconsumersmissing
       - alertname: KafkaConsumersDoNotCommit
         eval_time: 40m
         exp_alerts:
@@ -201,4 +201,4 @@ tests:
                 The group's lag does not count these messages. The consumers are stuck, or they store their offsets elsewhere. To list the
                 consumers (for a share group, use kafka-share-groups.sh):
                 bin/kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group 'a'"'"'; b�'
-              runbook_url: docs/runbook.md#kafkaconsumersdonotcommit
+              runbook_url: docs/repair/alerts.md#kafkaconsumersdonotcommit

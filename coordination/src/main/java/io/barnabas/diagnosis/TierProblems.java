@@ -23,7 +23,7 @@ public final class TierProblems {
                     + " not see them. They may be the last copy of lost records. Brokers delete them when retention.ms has"
                     + " passed, or the log start has passed them. Before that, kafka-tier.sh --salvage can copy them to a new topic.";
 
-    private static final String GUIDE = "See \"When something goes wrong\" in docs/tiered-storage.md.";
+    private static final String GUIDE = "See \"When something goes wrong\" in docs/operate/tiered-storage.md.";
     private static final String STATUS = "bin/kafka-tier.sh --bootstrap-server HOST:PORT --status";
 
     private TierProblems() {}

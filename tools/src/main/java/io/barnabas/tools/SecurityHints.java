@@ -14,7 +14,7 @@ final class SecurityHints {
     static String of(Errors error) {
         return switch (error) {
             case SASL_AUTHENTICATION_FAILED ->
-                "check the credentials in sasl.jaas.config of the client's settings. For Kerberos, see \"When a login fails\" in docs/security/kerberos.md.";
+                "check the credentials in sasl.jaas.config of the client's settings. For Kerberos, see \"When a login fails\" in docs/secure/kerberos.md.";
             case UNSUPPORTED_SASL_MECHANISM -> "set sasl.mechanism to one of the enabled mechanisms.";
             case ILLEGAL_SASL_STATE ->
                 "this listener does not use SASL: set security.protocol=PLAINTEXT (with TLS: SSL), or use another"

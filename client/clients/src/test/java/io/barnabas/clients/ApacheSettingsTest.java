@@ -64,7 +64,7 @@ class ApacheSettingsTest {
 
     /** The first column of a table in the documentation. */
     private static String documented(String heading) throws IOException {
-        String page = Files.readString(Path.of("../../docs/compatibility.md"));
+        String page = Files.readString(Path.of("../../docs/migrate/differences.md"));
         return String.join(
                 "",
                 page.substring(page.indexOf(heading))

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The data that one commit has stored in {@code tests/samples}. See "Changing a format" in docs/formats.md. */
+/** The data that one commit has stored in {@code tests/samples}. See "Changing a format" in docs/reference/formats.md. */
 public record Samples(String commit) {
     /** Version 1 of all formats. */
     public static final Samples FIRST = new Samples("db3b2544c");

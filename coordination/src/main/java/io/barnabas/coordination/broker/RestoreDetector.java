@@ -84,7 +84,7 @@ final class RestoreDetector {
                     "ZooKeeper is older than the logs of broker {}, so it was restored from a backup. Leaders are elected"
                             + " by comparing logs, and records that a leader lacks are set aside. That needs a Barnabas"
                             + " controller, and partitions with a replica on Apache Kafka are not repaired. Retention"
-                            + " and compaction wait until the next start. First check the settings: see docs/backup.md",
+                            + " and compaction wait until the next start. First check the settings: see docs/operate/backup-zookeeper.md",
                     id);
             long lastWritten = own.orElseThrow().stat().mzxid();
             // Only the first broker reports it: a late one must not depose the leaders again.

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps an idle connection to each other broker, and names the brokers to which it has had none for some seconds. That is only a
- * diagnosis: no role moves because of it. See docs/decisions/27-broken-links.md.
+ * diagnosis: no role moves because of it. See docs/internals/design.md#report-broken-links-and-do-not-work-around-them.
  *
  * <p>Time is counted in ticks, so a pause of this process proves nothing. There are none while all links work. Only the loop's thread
  * changes the state.

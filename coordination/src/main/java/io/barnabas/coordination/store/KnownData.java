@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class KnownData {
     private static final String CURE =
             " Check that ZooKeeper's volume is mounted, and its dataDir. The connection returns"
-                    + " by itself when the data is back. If the data is lost, see docs/backup.md.";
+                    + " by itself when the data is back. If the data is lost, see docs/operate/backup-zookeeper.md.";
 
     /**
      * A znode of the server in question.

@@ -21,7 +21,7 @@ public final class ClusterIdZNode {
 
     private static final String EXPORTED =
             "kafka-kraft-export.sh has exported this cluster to KRaft, so no broker may use its"
-                    + " znodes. Go on with Apache Kafka 4, or return with kafka-kraft-export.sh --undo. See docs/kraft-export.md.";
+                    + " znodes. Go on with Apache Kafka 4, or return with kafka-kraft-export.sh --undo. See docs/migrate/kafka-4-export.md.";
 
     private ClusterIdZNode() {}
 

@@ -21,7 +21,7 @@ public final class BrokerIdentity {
     private static final int GENERATED = -1;
     private static final String CURE =
             "Check the servers and the chroot in zookeeper.connect, and that the volumes with"
-                    + " ZooKeeper's dataDir and dataLogDir are mounted. If ZooKeeper's data is lost, see docs/backup.md."
+                    + " ZooKeeper's dataDir and dataLogDir are mounted. If ZooKeeper's data is lost, see docs/operate/backup-zookeeper.md."
                     + " To begin again without the data, set log.dirs to an empty directory.";
 
     private final Map<Path, Optional<MetaProperties>> remembered = new HashMap<>();

@@ -119,7 +119,7 @@ public final class ConsoleListener implements HttpListener {
         if (logins != null && !logins.arePossible()) {
             LOG.warn(
                     "Nobody can open the console or /metrics, because listener {} has only Kerberos. Name a Kafka"
-                            + " listener with PLAIN, SCRAM or OAUTHBEARER in {}, as docs/security/single-sign-on.md shows",
+                            + " listener with PLAIN, SCRAM or OAUTHBEARER in {}, as docs/secure/single-sign-on.md shows",
                     listener.name(),
                     BarnabasConfigs.HTTP_LISTENER);
         }

@@ -1,5 +1,5 @@
 /**
  * Runs a whole cluster and its clients on one thread, determined by a seed. The production code runs in a simulated environment.
- * See docs/simulation.md.
+ * See docs/internals/simulation.md.
  */
 package io.barnabas.simulation;

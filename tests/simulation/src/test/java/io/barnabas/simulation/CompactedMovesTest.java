@@ -39,7 +39,7 @@ class CompactedMovesTest {
 
     private final SimAdmin admin = new SimAdmin(cluster.network(), 10, IDS);
 
-    /** This is the exposed case in docs/guarantees.md. */
+    /** This is the exposed case in docs/reference/guarantees.md. */
     @Test
     void shouldContinueTheCopyAndMissTheTombstoneIfOneReplicaStaysInSync() {
         moveWhileTheLeaderRestarts(List.of(0, 1), List.of(0, TARGET));

@@ -64,7 +64,7 @@ final class ClientsReport extends Report {
                 + count(rows.size(), options.groupBy == null ? "client" : "group") + " on "
                 + count(list.brokerIds().size(), "broker") + ". Clients that are idle for 10 minutes are not known."
                 + "\nThe feature transaction.version is " + (isFeatureOn ? "on" : "off")
-                + ". See docs/transactions.md.";
+                + ". See docs/develop/transactions.md.";
     }
 
     private List<Column<ClientLoad>> columns(List<ClientLoad> rows, boolean isFeatureOn) {

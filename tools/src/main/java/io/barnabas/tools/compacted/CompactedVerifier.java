@@ -60,7 +60,8 @@ public final class CompactedVerifier {
         out.println("Compacted partitions: " + same + " the same, " + different + " different, " + notCompared
                 + " not compared.");
         if (different > 0) {
-            out.println("For the cure, see \"Replicas of a compacted topic differ\" in docs/troubleshooting.md.");
+            out.println(
+                    "For the cure, see \"Replicas of a compacted topic differ\" in docs/repair/troubleshooting.md.");
         }
         return different + notCompared == 0;
     }

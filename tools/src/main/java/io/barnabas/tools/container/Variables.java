@@ -110,7 +110,7 @@ final class Variables {
                 .toList();
         if (!names.isEmpty()) {
             throw new TerseException(String.join(", ", names) + " would have no effect, so the container does not"
-                    + " start. Remove each, or set the protection up as docs/containers.md describes.");
+                    + " start. Remove each, or set the protection up as docs/deploy/containers.md describes.");
         }
     }
 

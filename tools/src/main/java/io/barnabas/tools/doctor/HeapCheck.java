@@ -147,7 +147,7 @@ final class HeapCheck {
         if (isRunning && reportedProducers.size() < replicas.size()) {
             findings.add(Finding.warn(
                     "The broker has not listed all its producers, so the count may lack the most recent ones",
-                    "Compare its metric ProducerIdCount with docs/sizing.md."));
+                    "Compare its metric ProducerIdCount with docs/deploy/sizing.md."));
         }
         long ownBytes = bytesByLeader.getOrDefault(brokerId, 0L);
         bytesByLeader.remove(brokerId);
@@ -201,7 +201,7 @@ final class HeapCheck {
         if (wantedBytes <= limitBytes) {
             return Finding.ok("is enough for " + state);
         }
-        String fix = "Give the brokers more heap: KAFKA_HEAP_OPTS=" + need + ". See docs/sizing.md.";
+        String fix = "Give the brokers more heap: KAFKA_HEAP_OPTS=" + need + ". See docs/deploy/sizing.md.";
         return leastBytes >= limitBytes
                 ? Finding.fail("The heap is too small for " + state, fix)
                 : Finding.warn("The heap is barely enough for " + state, fix);

@@ -38,7 +38,7 @@ final class LogDirCheck {
     void installation(Map<String, String> written, List<Finding> findings) {
         String fix =
                 "Before an upgrade or a rollback, move data/ and write absolute paths, also for ZooKeeper and Connect:"
-                        + " see \"Move the data out of the installation\" in docs/upgrade.md.";
+                        + " see \"Move the data out of the installation\" in docs/operate/restart-and-upgrade.md.";
         Optional<Path> own = DataFolder.path();
         boolean isOwn = own.isPresent()
                 && config.logDirs().stream()

@@ -134,7 +134,7 @@ final class MetadataStep implements Step {
                     + " broker.id gets a new id when it starts with empty log.dirs.");
             advice.add("If one of them is a missing broker, stop it, and give it its old data. If that is lost, empty"
                     + " its log.dirs, set broker.id to the old id and broker.id.generation.enable=false, and follow"
-                    + " 'A lost disk or machine' in docs/storage.md.");
+                    + " 'A lost disk or machine' in docs/repair/disks.md.");
         }
     }
 

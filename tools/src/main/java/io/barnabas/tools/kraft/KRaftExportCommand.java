@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
         name = "kafka-kraft-export.sh",
         description =
                 "Converts a stopped cluster of Barnabas, or of Apache Kafka 2.8 to 3.9 with ZooKeeper, to Apache Kafka 4."
-                        + " docs/kraft-export.md has the steps.",
+                        + " docs/migrate/kafka-4-export.md has the steps.",
         footer = {
             "# 1. Check each broker's machine",
             "kafka-kraft-export.sh --check --broker server.properties --execute",

@@ -171,7 +171,7 @@ final class LogCheck {
             plan.refuse(
                     "Logs have another topic id or a newer leader epoch than the znodes",
                     folder,
-                    "ZooKeeper or this disk may be an old copy. Repair the cluster first: see docs/backup.md.");
+                    "ZooKeeper or this disk may be an old copy. Repair the cluster first: see docs/operate/backup-zookeeper.md.");
         } else if (replica.isTrusted()
                 && !StoppedLog.of(folder).offsets(LogFileNames.INCOMPLETE).isEmpty()) {
             plan.refuseUntilRun(

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Looks for a moment in which no transaction is being committed. The order of the requests is the proof, which
- * docs/decisions/30-backup-cut.md explains. An instance runs once, after the run has read the groups' offsets, and
+ * docs/internals/design.md#record-a-cut-only-where-a-client-can-prove-it explains. An instance runs once, after the run has read the groups' offsets, and
  * before it reads the offsets up to which it copies.
  */
 final class CutSearch {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "kafka-backup.sh",
         description =
-                "Backs up topics to a folder or to S3, and restores them to a point in time. docs/topic-backup.md has the"
+                "Backs up topics to a folder or to S3, and restores them to a point in time. docs/operate/backup-topics.md has the"
                         + " steps. The exit code is 1 after a failure. That of --backup is 2 if its run lacks some topics, records or groups, and 3"
                         + " if it has warnings.",
         footer = {

@@ -1,5 +1,5 @@
 /**
- * {@code kafka-backup.sh}: saves the records of topics in a folder or in S3, and restores them. docs/decisions/29-topic-backup.md explains the
+ * {@code kafka-backup.sh}: saves the records of topics in a folder or in S3, and restores them. docs/internals/design.md#back-up-topics-with-an-ordinary-client explains the
  * design.
  *
  * <p>{@link io.barnabas.tools.topicbackup.BackupStore} is the format, {@link io.barnabas.tools.topicbackup.BackupRun} writes it, and

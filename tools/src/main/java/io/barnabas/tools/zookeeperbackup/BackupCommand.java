@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "zookeeper-backup.sh",
         description = "Saves a cluster's znodes, and restores or rebuilds them after ZooKeeper has lost its data."
-                + " docs/backup.md has the steps.",
+                + " docs/operate/backup-zookeeper.md has the steps.",
         footer = {
             "# Save the znodes of a running cluster",
             "zookeeper-backup.sh --zookeeper localhost:2181 --backup cluster.backup",

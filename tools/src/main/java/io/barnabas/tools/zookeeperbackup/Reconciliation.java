@@ -115,7 +115,7 @@ final class Reconciliation {
             plan.note(
                     WARNING,
                     "No disk holds " + MetadataRecords.TOPIC
-                            + ". Remote segments cannot be read until you rebuild it: see docs/tiered-storage.md.");
+                            + ". Remote segments cannot be read until you rebuild it: see docs/operate/tiered-storage.md.");
         }
     }
 

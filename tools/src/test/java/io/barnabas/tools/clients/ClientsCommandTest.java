@@ -188,7 +188,7 @@ class ClientsCommandTest {
         assertEquals(
                 """
                 A delayed request can tear transactions of 2 clients on 2 brokers. Clients that are idle for 10 minutes are not known.
-                The feature transaction.version is off. See docs/transactions.md.
+                The feature transaction.version is off. See docs/develop/transactions.md.
 
                 USER   CLIENT-ID  ADDRESS   SOFTWARE    REQUESTS  SEEN  REASON       TOPICS
                 carol  rdkafka    10.0.0.1  sarama 1.0  20/s      now   old client

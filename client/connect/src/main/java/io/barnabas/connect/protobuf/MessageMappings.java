@@ -43,7 +43,7 @@ final class MessageMappings {
     private final Map<Descriptor, Mapping> structs = new HashMap<>();
     private int depth;
 
-    /** The settings that shape the schemas. docs/converters.md explains them. */
+    /** The settings that shape the schemas. docs/develop/connect.md explains them. */
     record Options(
             boolean hasFullNames,
             boolean unwrapsFields,

@@ -402,9 +402,9 @@ public final class EncryptionReconciler {
         if (isOrphan(log) && !metadata.get().brokers().isEmpty()) {
             return metadata.get().topic(log.topicPartition().topic()) != null
                             && RetentionFreeze.isIn(log.config().overrides())
-                    ? "It is not decrypted until its topic's settings are confirmed. See docs/backup.md."
+                    ? "It is not decrypted until its topic's settings are confirmed. See docs/operate/backup-zookeeper.md."
                     : "The cluster does not know the topic of " + log.directory()
-                            + ". It may be the last copy: see \"Stray logs\" in docs/storage.md.";
+                            + ". It may be the last copy: see \"Stray logs\" in docs/repair/disks.md.";
         }
         if (problem != null) {
             return problem.sentence();

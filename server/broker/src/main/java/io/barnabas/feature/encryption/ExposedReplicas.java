@@ -87,7 +87,7 @@ public final class ExposedReplicas {
                         "Encryption is on, but {}. It has {} replicas of encrypted topics, and our brokers give it no"
                                 + " further ones. Apache Kafka stores them readable, and Barnabas without a master key"
                                 + " keeps them offline. Run it with Barnabas and a master key, or drain it. See"
-                                + " docs/encryption.md",
+                                + " docs/secure/encryption.md",
                         reason,
                         replicas(image, found).filter(id::equals).count());
             }

@@ -189,7 +189,7 @@ final class KeyCheck {
                 LOG.warn(
                         "The check of the keys has failed, and is repeated. {} Restore the master key. Until then, do"
                                 + " not restart this broker: only its memory may have the keys of its open logs. If the"
-                                + " key is lost, see \"A missing or wrong key\" in docs/encryption.md",
+                                + " key is lost, see \"A missing or wrong key\" in docs/secure/encryption.md",
                         sentence);
             }
             problem = sentence;

@@ -345,7 +345,7 @@ final class OpenErasure {
         } else if (!log.config().brokerHasTier() && clusterHasTier.getAsBoolean()) {
             return "The cluster has " + MetadataRecords.TOPIC
                     + ", but this broker has no remote store. So it cannot tell whether"
-                    + " the store has records of the topic. See \"Tiered topics\" in docs/erasure.md.";
+                    + " the store has records of the topic. See \"Tiered topics\" in docs/secure/erasure.md.";
         } else if (!formerlyTiered.contains(topic)) {
             return null;
         }

@@ -235,8 +235,9 @@ final class ConfigAdvice {
             refusals.add(setting + " keeps its ACLs in KRaft's metadata, which a cluster with"
                     + " ZooKeeper does not have. Use kafka.security.authorizer.AclAuthorizer.");
         } else if (!plugin.kind().isSupported()) {
-            refusals.add(setting + " names a kind of plugin that this release does not support (see docs/plugins.md)."
-                    + " Remove the setting, or keep Apache Kafka on this broker.");
+            refusals.add(
+                    setting + " names a kind of plugin that this release does not support (see docs/deploy/plugins.md)."
+                            + " Remove the setting, or keep Apache Kafka on this broker.");
         } else if (!PluginAdapters.areAvailable()) {
             refusals.add(PluginAdapters.whyUnavailable(plugin.name(), plugin.className()));
         }

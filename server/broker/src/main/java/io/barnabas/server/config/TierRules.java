@@ -97,7 +97,7 @@ final class TierRules {
         }
         if (!config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
             throw new ConfigException("Tiered Storage functionality is disabled in the broker."
-                    + " Give all brokers a store first: see docs/tiered-storage.md.");
+                    + " Give all brokers a store first: see docs/operate/tiered-storage.md.");
         }
         if (((List<?>) values.get("cleanup.policy")).contains("compact")) {
             throw new ConfigException("Remote log storage is unsupported for the compacted topics");

@@ -281,7 +281,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
                         ids -> LOG.warn(
                                 "The feature {} is on, but {}. Its groups stop when that broker coordinates them or"
                                         + " leads their partitions. The groups of this coordinator: {}."
-                                        + " See docs/mixed-clusters.md",
+                                        + " See docs/migrate/from-kafka.md",
                                 name,
                                 reason,
                                 ids)));
@@ -324,7 +324,7 @@ public final class ClusterFeatures implements ConfigChangeListener {
             if (setsTransactions && next.transactionsObstacle() != null) {
                 LOG.warn(
                         "The feature transaction.version was switched off, because {}. A delayed request can tear a"
-                                + " transaction until an operator switches it on again. See docs/mixed-clusters.md",
+                                + " transaction until an operator switches it on again. See docs/migrate/from-kafka.md",
                         next.transactionsObstacle());
             }
         }

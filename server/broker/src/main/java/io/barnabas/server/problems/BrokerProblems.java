@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 
 /**
  * The problems that only this broker knows, with their ways out, for the doctor and the console. They are read from
- * memory. docs/guarantees.md lists the same waits. Thread-safe.
+ * memory. docs/reference/guarantees.md lists the same waits. Thread-safe.
  */
 public final class BrokerProblems {
     private static final int MAX_EXAMPLES = 5;
@@ -141,7 +141,7 @@ public final class BrokerProblems {
                 expired ? ProblemKind.EXPIRED_CERTIFICATES : ProblemKind.EXPIRING_CERTIFICATES,
                 "After that date, new connections fail. Replace the certificate's file. A broker needs no restart for"
                         + " that, and its logs/server.log says if it has refused the new file. A ZooKeeper server may"
-                        + " need one. See \"Certificates that expire\" in docs/security.md.");
+                        + " need one. See \"Certificates that expire\" in docs/secure/tls-and-logins.md.");
         long nowMs = time.milliseconds();
         List<WatchedCertificate> selected = certificates.get().stream()
                 .filter(each -> each.hasExpired(nowMs) == expired)
@@ -179,7 +179,7 @@ public final class BrokerProblems {
         DescribedProblem problem = problem(
                 ProblemKind.FAILED_DIRECTORIES,
                 "Their replicas are offline until the broker's next start. Repair the disk, or replace it:"
-                        + " see \"A lost disk or machine\" in docs/storage.md.");
+                        + " see \"A lost disk or machine\" in docs/repair/disks.md.");
         logs.logDirs().stream().filter(LogDir::isOffline).forEach(dir -> add(problem, "", dir.path() + " has failed."));
         return problem;
     }
@@ -189,7 +189,7 @@ public final class BrokerProblems {
                 ProblemKind.HANGING_DIRECTORIES,
                 "Partitions with another in-sync replica get a new leader. All others refuse reads and writes until"
                         + " the disk responds. A restart does not help. Check the device and the kernel's log. See"
-                        + " \"Hanging disks\" in docs/storage.md.");
+                        + " \"Hanging disks\" in docs/repair/disks.md.");
         List<LogDir> hanging = logs.logDirs().stream()
                 .filter(dir -> dir.watch().state() == DiskState.HANGING)
                 .toList();
@@ -218,7 +218,7 @@ public final class BrokerProblems {
                 ProblemKind.NO_ROOM_FOR_COMPACTION,
                 "They keep growing, because the cleaner needs room for the compacted copy of a segment, which can be as"
                         + " large as segment.bytes. Enlarge the volume, delete other records, or move partitions away."
-                        + " The cleaner tries again by itself. See \"Full disks\" in docs/storage.md.");
+                        + " The cleaner tries again by itself. See \"Full disks\" in docs/repair/disks.md.");
         logs.cleaning().waitingForRoom().forEach((tp, reason) -> add(problem, tp.topic(), tp + ": " + reason));
         return problem;
     }
@@ -242,7 +242,7 @@ public final class BrokerProblems {
                 ProblemKind.MISSING_SEGMENTS,
                 "Until retention has passed the gap, a leader cannot serve it, and a follower leaves the lead to others."
                         + " Start a replica that has the records. Or stop the broker, and put the segment back. Or give"
-                        + " the records up with kafka-delete-records.sh. See \"Missing files\" in docs/storage.md.");
+                        + " the records up with kafka-delete-records.sh. See \"Missing files\" in docs/repair/disks.md.");
         replicas.forEachHosted((tp, hosted) -> {
             UnifiedLog log = logs.getLog(tp).orElse(null);
             if (hosted.partition().log() != null && log != null && log.hasGaps()) {
@@ -275,7 +275,7 @@ public final class BrokerProblems {
                 "They may have erased records, for example from a restored disk, and are not served. A follower is"
                         + " copied anew when its leader serves. If such a log leads and no replica has a newer one,"
                         + " request the erasure of the same keys again, and accept the log. See \"Restored disks\" in"
-                        + " docs/erasure.md.",
+                        + " docs/secure/erasure.md.",
                 "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --key-file KEYS --execute --no-wait"
                         + " --allow-unmatched",
                 "bin/kafka-erase.sh --bootstrap-server HOST:PORT --topic TOPIC --accept-restored");
@@ -310,7 +310,7 @@ public final class BrokerProblems {
                 "While such a replica leads, its groups or transactions are not served, and the broker retries. A"
                         + " corrupt one leaves the lead to another in-sync replica. If that one is not listed too, stop"
                         + " this broker, move the partition's folder out of log.dirs, and start it. Otherwise see"
-                        + " \"Damaged files\" in docs/storage.md.");
+                        + " \"Damaged files\" in docs/repair/disks.md.");
         replicas.forEachHosted((tp, hosted) -> {
             boolean leads = hosted.partition().state() instanceof Leader;
             logs.getLog(tp)
@@ -330,7 +330,7 @@ public final class BrokerProblems {
                         ProblemKind.FAILED_KEY_CHECK,
                         "Restore the master key or the access to Vault. Until then, do not restart the broker: only its"
                                 + " memory may have the keys of its open logs. If the key is lost, see \"A missing or"
-                                + " wrong key\" in docs/encryption.md. To see the reason:",
+                                + " wrong key\" in docs/secure/encryption.md. To see the reason:",
                         "bin/kafka-encryption.sh --bootstrap-server HOST:PORT --status")
                 .setCount(ProblemGauge.FAILED_KEY_CHECK.read(metrics));
     }
@@ -392,7 +392,7 @@ public final class BrokerProblems {
                 ProblemKind.STALLED_LEADERS,
                 "Writes with acks=all fail, and consumers get no new records. Check that the followers reach the leader,"
                         + " and that the leader reaches the controller. Stopping the leader can lose records that were"
-                        + " written with acks=0 or 1. See \"When links between brokers break\" in docs/failover.md.");
+                        + " written with acks=0 or 1. See \"When links between brokers break\" in docs/repair/failover.md.");
         stalled.find().forEach((tp, clause) -> add(problem, tp.topic(), tp + " " + clause));
         return problem.setOutage(true);
     }
@@ -418,7 +418,7 @@ public final class BrokerProblems {
                 ProblemKind.UNKNOWN_TOPICS,
                 "The cluster does not know their topics, for example because ZooKeeper was restored from an older"
                         + " backup. Clients do not see them, and they stay. Take them back or delete them while the"
-                        + " broker is stopped: see \"Stray logs\" in docs/storage.md.");
+                        + " broker is stopped: see \"Stray logs\" in docs/repair/disks.md.");
         MetadataImage image = metadata.image();
         if (image.brokers().isEmpty()) {
             return problem;
@@ -464,7 +464,7 @@ public final class BrokerProblems {
                         "Settings, users and ACLs are those of the copy, and its pending deletions run again. Retention"
                                 + " and compaction wait, so the disks fill up. Any restart ends that, so first correct"
                                 + " retention and cleanup.policy of topics and brokers. Then restart the broker. See \"If"
-                                + " ZooKeeper's own files were put back\" in docs/backup.md.")
+                                + " ZooKeeper's own files were put back\" in docs/operate/backup-zookeeper.md.")
                 .setCount(isRestored.getAsBoolean() ? 1 : 0);
     }
 
@@ -474,7 +474,7 @@ public final class BrokerProblems {
                 "These topics were restored, and have a retention freeze: nothing is deleted or compacted, so the disks"
                         + " fill up. After kafka-backup.sh --restore, end it with kafka-backup.sh --end-freeze."
                         + " After a restore of ZooKeeper or of a whole cluster, see \"Confirm the settings\""
-                        + " in docs/backup.md, and list the topics with:",
+                        + " in docs/operate/backup-zookeeper.md, and list the topics with:",
                 "bin/zookeeper-backup.sh --zookeeper ZOOKEEPER --confirm");
         List<TopicPartition> partitions = unconfirmedLogs();
         partitions.stream()
@@ -490,7 +490,7 @@ public final class BrokerProblems {
                 ProblemKind.FULL_HEAP,
                 "In the last ten minutes, the broker has refused producers, group members, offsets or transactions."
                         + " Its logs/server.log names them. Give the brokers more heap with KAFKA_HEAP_OPTS, delete"
-                        + " unused groups, or lower producer.id.expiration.ms. See docs/sizing.md.");
+                        + " unused groups, or lower producer.id.expiration.ms. See docs/deploy/sizing.md.");
         replicas.producerMemory().shortage().ifPresent(use -> add(problem.setOutage(true), "", use));
         return problem;
     }
@@ -499,7 +499,7 @@ public final class BrokerProblems {
         DescribedProblem problem = problem(
                 ProblemKind.UNPROTECTED_TRANSACTIONS,
                 "A delayed request can tear a transaction, and producers that still use version 2 fail at that broker."
-                        + " See \"If an Apache broker joins later\" in docs/mixed-clusters.md.",
+                        + " See \"If an Apache broker joins later\" in docs/migrate/from-kafka.md.",
                 "# When all brokers offer the feature again",
                 "bin/kafka-features.sh --bootstrap-server HOST:PORT upgrade --feature transaction.version=2",
                 "# Or accept that it is off",

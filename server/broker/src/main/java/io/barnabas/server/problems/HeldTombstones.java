@@ -30,7 +30,7 @@ final class HeldTombstones {
                         largest.stream().map(HeldTombstones::example).collect(Collectors.toCollection(ArrayList::new)))
                 .setAdvice("Tombstones and transaction markers stay until all replicas are in sync, so these logs"
                         + " grow. Start the missing brokers, or empty ones with their ids, and let them catch up."
-                        + " See \"Compacted topics\" in docs/guarantees.md.")
+                        + " See \"Compacted topics\" in docs/reference/guarantees.md.")
                 .setCommands(commands(largest, image));
     }
 

@@ -76,7 +76,7 @@ public final class UnreachablePeers {
                                 + " certificates and credentials of both. For an unknown host or a wrong address, check DNS and"
                                 + " the address that the broker advertises. If you cannot repair it, kafka-doctor.sh says which broker to stop."
                                 + " See \"Brokers cannot connect to each other\" in"
-                                + " docs/troubleshooting.md.");
+                                + " docs/repair/troubleshooting.md.");
     }
 
     private ProblemExample example(LinkFailure failure) {

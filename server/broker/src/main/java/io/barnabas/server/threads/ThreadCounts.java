@@ -5,7 +5,7 @@ import io.barnabas.server.config.keys.NetworkConfigs;
 import io.barnabas.server.config.keys.ServerConfigs;
 
 /**
- * The sizes of the pools that grow with the machine. docs/sizing.md gives the same rule to operators.
+ * The sizes of the pools that grow with the machine. docs/deploy/sizing.md gives the same rule to operators.
  *
  * <p>Apache Kafka divides a request's work between network threads and I/O threads, whereas here one kind of thread may do nearly all of it.
  * So each pool can grow to the sum of Apache's threads, and no load finds fewer threads than it would there.

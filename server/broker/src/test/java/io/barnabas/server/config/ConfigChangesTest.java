@@ -57,7 +57,7 @@ class ConfigChangesTest {
                 "+min.compaction.lag.ms=10;+max.compaction.lag.ms=5|INVALID_CONFIG|conflict topic config setting"
                         + " min.compaction.lag.ms (10) > max.compaction.lag.ms (5)",
                 "+remote.storage.enable=true|INVALID_CONFIG|P:Tiered Storage functionality is disabled in the broker."
-                        + " Give all brokers a store first: see docs/tiered-storage.md.",
+                        + " Give all brokers a store first: see docs/operate/tiered-storage.md.",
                 "+preallocate=yes|INVALID_CONFIG|P:Invalid value yes for configuration preallocate: Expected"
                         + " value to be either true or false",
                 "+min.cleanable.dirty.ratio=1.5|INVALID_CONFIG|P:Invalid value 1.5 for configuration"

@@ -133,7 +133,7 @@ public final class HttpLogins implements AutoCloseable {
             refused.accept(Response.text(
                     403,
                     "The console and /metrics do not accept Kerberos. To add a login for them, see"
-                            + " docs/security/single-sign-on.md."));
+                            + " docs/secure/single-sign-on.md."));
         }
     }
 

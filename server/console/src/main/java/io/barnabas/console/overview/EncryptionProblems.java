@@ -89,7 +89,7 @@ final class EncryptionProblems {
                     "Broker " + id + " cannot use its master key",
                     response.masterKeyProblem() + " Restore the master key. Until then, do not restart the broker: its"
                             + " open logs continue to work, with the keys in its memory. If the key is lost, see \"A"
-                            + " missing or wrong key\" in docs/encryption.md.",
+                            + " missing or wrong key\" in docs/secure/encryption.md.",
                     status));
         }
         return problems;

@@ -400,7 +400,7 @@ public final class LogLoader {
         // Only an unflushed header can be torn. Recovery would cut the file to zero bytes.
         if (found == null && key != null && flushed && !isPlain(file, baseOffset)) {
             throw new KeyUnavailableException("The header of " + file + " is damaged, and holds the key of that"
-                    + " segment. See \"Damaged files\" in docs/storage.md.");
+                    + " segment. See \"Damaged files\" in docs/repair/disks.md.");
         }
         return found;
     }

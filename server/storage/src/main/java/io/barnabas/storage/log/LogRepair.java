@@ -521,7 +521,7 @@ public final class LogRepair {
             LOG.error(
                     "{} Segment {} with the offsets {} to {} is missing or empty. Another in-sync replica takes over"
                             + " if there is one. Check whether another program removes files, and see \"Missing"
-                            + " files\" in docs/storage.md",
+                            + " files\" in docs/repair/disks.md",
                     local.logIdent(),
                     segment.logFile(),
                     segment.baseOffset(),

@@ -123,7 +123,7 @@ public final class LogTruncation {
             }
             LOG.warn(
                     "{} Set the offsets {} to {} aside in {}. The leader may lack them, and they may have been"
-                            + " acknowledged (high watermark {}). See \"Stray logs\" in docs/storage.md",
+                            + " acknowledged (high watermark {}). See \"Stray logs\" in docs/repair/disks.md",
                     local.logIdent(),
                     from,
                     end - 1,

@@ -12,6 +12,6 @@ public final class NameCollisionException extends ApiException {
         super(
                 Errors.KAFKA_STORAGE_ERROR,
                 name + " collides with " + other + ", because this disk ignores case. Delete the topic that you do"
-                        + " not need. See \"Disks that ignore case\" in docs/storage.md");
+                        + " not need. See \"Disks that ignore case\" in docs/repair/disks.md");
     }
 }

@@ -69,7 +69,7 @@ final class DuplicateLogs {
             Path stray = other.setAside(tp, uniqueId);
             LOG.warn(
                     "Found two logs of {}. Using the newer one in {}, and set the other one aside in {}. See \"Stray"
-                            + " logs\" in docs/storage.md",
+                            + " logs\" in docs/repair/disks.md",
                     tp,
                     better.dir(),
                     stray);

@@ -29,7 +29,7 @@ final class CommandsReference {
             """
             # Command reference
 
-            These are all commands in `bin/`. `--help` explains the options and has examples. [The commands](../commands.md) describes
+            These are all commands in `bin/`. `--help` explains the options and has examples. [The commands](../operate/commands.md) describes
             what they have in common.
             """;
 

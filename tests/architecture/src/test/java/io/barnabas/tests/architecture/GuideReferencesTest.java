@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that the guides and headings exist to which messages, alerts, scripts and settings files send their readers. It knows three forms:
- * {@code docs/storage.md}, {@code docs/storage.md#full-disks} and {@code "Full disks" in docs/storage.md}.
+ * {@code docs/repair/disks.md}, {@code docs/repair/disks.md#full-disks} and {@code "Full disks" in docs/repair/disks.md}.
  */
 class GuideReferencesTest {
     private static final Pattern REFERENCE =
@@ -51,7 +51,7 @@ class GuideReferencesTest {
         assertTrue(rules.length > 30, "the alerts were found: " + rules.length);
         for (String rule : List.of(rules).subList(1, rules.length)) {
             String name = rule.lines().findFirst().orElseThrow();
-            assertTrue(rule.contains("runbook_url: docs/runbook.md#" + anchor(name) + "\n"), name);
+            assertTrue(rule.contains("runbook_url: docs/repair/alerts.md#" + anchor(name) + "\n"), name);
         }
     }
 

@@ -17,7 +17,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks the compiled classes against the package rules of {@code docs/architecture.md}. */
+/** Checks the compiled classes against the package rules of {@code docs/internals/architecture.md}. */
 @Tag("slow")
 class LayersTest {
     /** These packages must give the same answer for the same inputs, so that a cluster can run under a seed. */

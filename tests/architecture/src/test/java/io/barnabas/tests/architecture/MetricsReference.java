@@ -36,7 +36,7 @@ final class MetricsReference {
             """
             # Metrics reference
 
-            These are all metrics of a broker. [Monitoring](../monitoring.md) says how to read them, and explains those that Apache Kafka
+            These are all metrics of a broker. [Monitoring](../operate/monitoring.md) says how to read them, and explains those that Apache Kafka
             does not have. The metrics of a feature, a topic or a client appear when it is used.
 
             A heading is the beginning of the MBeans' names. The first column has the rest, or an attribute of an MBean without `name=`.

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks rule 9 of docs/style.md: no string in our classes, annotations included, repeats more than one line or one
+ * Checks rule 9 of docs/internals/style.md: no string in our classes, annotations included, repeats more than one line or one
  * sentence of a string in Apache Kafka's. It runs after packaging, which gathers Apache's jars.
  */
 @Tag("slow")

@@ -45,14 +45,14 @@ final class SettingsReference {
             # Settings reference
 
             These are all settings of brokers, topics, groups, quotas and the schema registry. The console's are among the broker's.
-            A setting of Apache Kafka has Apache's meaning, unless [Compatibility](../compatibility.md#settings) names a difference. The
-            name of a setting that only Barnabas has is a link to its guide. The [schema registry](../schema-registry.md) also takes the settings
+            A setting of Apache Kafka has Apache's meaning, unless [Compatibility](../migrate/differences.md#settings) names a difference. The
+            name of a setting that only Barnabas has is a link to its guide. The [schema registry](../develop/schema-registry.md) also takes the settings
             of a Kafka client with the prefix `kafkastore.`. A ZooKeeper server has the settings of Apache ZooKeeper.
 
             - **dynamic**: `kafka-configs.sh` can change it for a single *broker*, or also for the *cluster*.
-              [A few changes](../compatibility.md#settings-that-change-while-brokers-run) do not take effect at once.
-            - **use**: an *ignored* setting is accepted and has [no effect](../compatibility.md#settings-without-an-effect). A *refused* one must
-              keep its default, or the broker [does not start](../compatibility.md#settings-that-prevent-the-start) or rejects the change.
+              [A few changes](../migrate/differences.md#settings-that-change-while-brokers-run) do not take effect at once.
+            - **use**: an *ignored* setting is accepted and has [no effect](../migrate/differences.md#settings-without-an-effect). A *refused* one must
+              keep its default, or the broker [does not start](../migrate/differences.md#settings-that-prevent-the-start) or rejects the change.
               *Plugins only* means that only the adapters for plugins read it.
             """;
     private static final String TYPE = "type";
@@ -72,7 +72,7 @@ final class SettingsReference {
             String name = docs.relativize(file).toString().replace('\\', '/');
             if (name.equals("reference/settings.md")) {
                 oldPage = Files.readString(file);
-            } else if (name.matches("(?!reference/|decisions/).*\\.md")) {
+            } else if (name.matches("(?!reference/|internals/).*\\.md")) {
                 guides.put(name, Files.readString(file));
             }
         }

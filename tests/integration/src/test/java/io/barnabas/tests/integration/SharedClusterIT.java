@@ -225,7 +225,7 @@ class SharedClusterIT {
                 refusal(listeners.saslPlaintext, security.client("SASL_PLAINTEXT", "PLAIN", "bob")));
     }
 
-    /** The permissions are exactly those of docs/schema-registry.md. */
+    /** The permissions are exactly those of docs/develop/schema-registry.md. */
     @Test
     void shouldServeASchemaRegistry() throws Exception {
         // Given

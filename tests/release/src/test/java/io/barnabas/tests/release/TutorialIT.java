@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows {@code docs/tutorial.md} in the tarball, as a reader does. {@link TutorialStep} explains the page's notes for this test. */
+/** Follows {@code docs/start/tutorial.md} in the tarball, as a reader does. {@link TutorialStep} explains the page's notes for this test. */
 @Tag("thorough")
 class TutorialIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -38,7 +38,7 @@ class TutorialIT {
     void shouldPrintWhatThePageShows(@TempDir Path tmp) throws IOException {
         // Given
         Path top = Build.unpack(tmp);
-        List<TutorialStep> steps = TutorialStep.parse(Files.readString(top.resolve("docs/tutorial.md")));
+        List<TutorialStep> steps = TutorialStep.parse(Files.readString(top.resolve("docs/start/tutorial.md")));
         assertFalse(steps.isEmpty());
         try (PrivateMachine machine = new PrivateMachine(top)) {
             for (String check : List.of("type java ps netstat script", "python3 -c 'import ensurepip'")) {

@@ -80,7 +80,7 @@ record TutorialStep(int line, Map<String, String> notes, String input, String ou
     }
 
     String report(List<String> printed) {
-        return "docs/tutorial.md, line %s %s\n%s--- the page shows\n%s--- but it printed\n%s\n"
+        return "docs/start/tutorial.md, line %s %s\n%s--- the page shows\n%s--- but it printed\n%s\n"
                 .formatted(line, notes, input, output, String.join("\n", printed));
     }
 }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 
 /**
  * No replica of a compacted partition keeps a record without the tombstone or marker that belongs to it. The one exception is in
- * docs/guarantees.md: all replicas had that tombstone or marker whenever one dropped it, and this one has copied the log again later.
+ * docs/reference/guarantees.md: all replicas had that tombstone or marker whenever one dropped it, and this one has copied the log again later.
  */
 final class ReplicasGiveTheSameTable extends Invariant {
     ReplicasGiveTheSameTable(Histories histories) {

@@ -11,14 +11,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that each example in {@code docs/testing.md} is a whole class of the package {@code examples}, so that it works when it is copied. */
+/** Checks that each example in {@code docs/develop/test-kit.md} is a whole class of the package {@code examples}, so that it works when it is copied. */
 class DocumentationTest {
     private static final Pattern EXAMPLE = Pattern.compile("(?s)```java\n(.*?\nclass (\\w+).*?)```");
     private static final Path EXAMPLES = Path.of("src/test/java/io/barnabas/tests/testkit/examples");
 
     @Test
     void shouldShowTestedCode() throws IOException {
-        String page = Files.readString(Path.of("../../docs/testing.md"));
+        String page = Files.readString(Path.of("../../docs/develop/test-kit.md"));
         List<MatchResult> examples = EXAMPLE.matcher(page).results().toList();
 
         assertFalse(examples.isEmpty());

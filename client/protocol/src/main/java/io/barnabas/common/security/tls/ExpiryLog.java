@@ -20,7 +20,7 @@ public final class ExpiryLog {
         warnedMs.values().removeIf(thenMs -> nowMs - thenMs >= REPETITION_MS);
         for (String warning : WatchedCertificate.warnings(certificates, nowMs)) {
             if (warnedMs.putIfAbsent(warning, nowMs) == null) {
-                LOG.warn("{} See \"Certificates that expire\" in docs/security.md.", warning);
+                LOG.warn("{} See \"Certificates that expire\" in docs/secure/tls-and-logins.md.", warning);
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Looks for the objects of a topic that has left the tier. */
 public final class StoreRemains {
-    private static final String GUIDE = " See \"Tiered topics\" in docs/erasure.md.";
+    private static final String GUIDE = " See \"Tiered topics\" in docs/secure/erasure.md.";
 
     private StoreRemains() {}
 

@@ -123,7 +123,7 @@ public class LogManagerLogs implements PartitionLogs {
             log.logDir().withdrawStamp();
             Path stray = logManager.setAside(log);
             LOG.warn(
-                    "Set the log of {} aside in {}. {} See \"Stray logs\" in docs/storage.md",
+                    "Set the log of {} aside in {}. {} See \"Stray logs\" in docs/repair/disks.md",
                     topicPartition,
                     stray,
                     reason);
@@ -154,7 +154,7 @@ public class LogManagerLogs implements PartitionLogs {
                 LOG.warn(
                         "{} is older than an erasure of its topic, and is not served. It is copied anew when another"
                                 + " replica leads. If none can, use kafka-erase.sh --accept-restored. See \"Restored"
-                                + " disks\" in docs/erasure.md",
+                                + " disks\" in docs/secure/erasure.md",
                         log.directory());
             }
             log.repair().setWithheld(outdated, logManager.loading().hook().mustErase(topicPartition));

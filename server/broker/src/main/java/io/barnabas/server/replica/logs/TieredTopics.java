@@ -21,7 +21,7 @@ public final class TieredTopics {
         return "The topic " + topic
                 + " has remote.storage.enable=true, but this broker has no remote store. Serving it"
                 + " would make the cluster delete its remote segments. Give this broker the store of the others: see"
-                + " docs/tiered-storage.md.";
+                + " docs/operate/tiered-storage.md.";
     }
 
     /**

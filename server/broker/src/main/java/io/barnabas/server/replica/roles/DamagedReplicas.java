@@ -199,7 +199,7 @@ public final class DamagedReplicas {
             repair.requestRole();
             throw new ApiException(
                     Errors.KAFKA_STORAGE_ERROR,
-                    "Its disk is full, so another replica has to lead. See \"Full disks\" in docs/storage.md");
+                    "Its disk is full, so another replica has to lead. See \"Full disks\" in docs/repair/disks.md");
         }
     }
 
@@ -300,10 +300,10 @@ public final class DamagedReplicas {
                 ? refusal("Its log lacks segments that another replica has, so it leaves the ISR.")
                 : new ApiException(
                         Errors.KAFKA_STORAGE_ERROR,
-                        "Its log is corrupt, so another replica has to lead. See \"Damaged files\" in docs/storage.md");
+                        "Its log is corrupt, so another replica has to lead. See \"Damaged files\" in docs/repair/disks.md");
     }
 
     private static ApiException refusal(String reason) {
-        return new ApiException(Errors.KAFKA_STORAGE_ERROR, reason + " See \"Missing files\" in docs/storage.md");
+        return new ApiException(Errors.KAFKA_STORAGE_ERROR, reason + " See \"Missing files\" in docs/repair/disks.md");
     }
 }

@@ -65,7 +65,7 @@ public final class BrokerMetadataCheckpoint {
         if (properties.containsKey(EXPORT_ID)) {
             throw new KRaftException(
                     "kafka-kraft-export.sh has converted this directory for KRaft. Start Apache Kafka 4 on"
-                            + " it, or return with kafka-kraft-export.sh --undo. See docs/kraft-export.md.");
+                            + " it, or return with kafka-kraft-export.sh --undo. See docs/migrate/kafka-4-export.md.");
         }
         if (version.equals("1")) {
             throw new KRaftException(file.file()

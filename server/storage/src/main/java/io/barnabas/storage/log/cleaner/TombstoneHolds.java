@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * The holds on the tombstones and transaction markers of a broker's compacted logs. A replica that missed a tombstone would serve the
- * deleted value, so the cleaner keeps them while a replica is out of sync. See docs/decisions/26-held-tombstones.md. Thread-safe.
+ * deleted value, so the cleaner keeps them while a replica is out of sync. See docs/internals/design.md#hold-tombstones-and-markers-while-a-replica-is-out-of-sync. Thread-safe.
  */
 public final class TombstoneHolds {
     /** The longest time for which the bytes stay unknown if a log has been held ever since the broker's start. */

@@ -163,7 +163,7 @@ final class BatchSearch {
 
     CorruptRecordException damaged(int position) {
         return new CorruptRecordException("Segment " + log.path() + " or its index is damaged at position " + position
-                + ". See \"Damaged files\" in docs/storage.md");
+                + ". See \"Damaged files\" in docs/repair/disks.md");
     }
 
     /** Moves the cursor, and returns false at the end of the file or at damage. */

@@ -258,7 +258,7 @@ class KafkaConfigContractTest {
         Optional<String> ours = ApacheConfigs.refusal(() -> TopicConfigs.validate(KafkaConfig.of(settings), overrides));
 
         // The advice after the first sentence is ours.
-        String advice = "Give all brokers a store first: see docs/tiered-storage.md.";
+        String advice = "Give all brokers a store first: see docs/operate/tiered-storage.md.";
         assertEquals(theirs.map(message -> message.replaceFirst("Topic cannot .*", advice)), ours);
     }
 

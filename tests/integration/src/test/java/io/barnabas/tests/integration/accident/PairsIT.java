@@ -203,7 +203,7 @@ class PairsIT {
             if (our.acksAll() && ((our.lost() > 0 && their.lost() == 0) || (our.isWiped() && !their.isWiped()))) {
                 failures.add(our.name() + " has lost " + our.lost() + " of " + our.acknowledged());
             }
-            // Where Apache elects an empty replica, we wait for a complete one, as docs/guarantees.md says.
+            // Where Apache elects an empty replica, we wait for a complete one, as docs/reference/guarantees.md says.
             boolean mayWait = their.isWiped();
             if (!mayWait && ((their.isServed() && !our.isServed()) || (their.isReadable() && !our.isReadable()))) {
                 failures.add(our.name() + " is down");

@@ -196,7 +196,7 @@ final class Scene implements AutoCloseable {
         Folders.copy(zooKeeper.dataDir(1), work.resolve("backup"));
     }
 
-    /** Puts an old copy of the files of ZooKeeper back. docs/backup.md describes that case. */
+    /** Puts an old copy of the files of ZooKeeper back. docs/operate/backup-zookeeper.md describes that case. */
     void restoreZooKeeper() throws IOException {
         cluster.terminate();
         zooKeeper.kill(1);

@@ -109,7 +109,7 @@ class SourcesAndStoresIT {
         clients.commit(TOPIC, List.of(5L, 25L));
     }
 
-    /** The permissions are exactly those of docs/topic-backup.md. */
+    /** The permissions are exactly those of docs/operate/backup-topics.md. */
     @Test
     @Tag("thorough")
     void shouldNeedOnlyThePermissionsThatTheGuideNames() throws IOException {
@@ -227,7 +227,7 @@ class SourcesAndStoresIT {
     @Test
     @Tag("thorough")
     void shouldRunTheDrillOfTheGuide() throws IOException {
-        String drill = Files.readAllLines(Installation.HOME.resolve("docs/topic-backup.md")).stream()
+        String drill = Files.readAllLines(Installation.HOME.resolve("docs/operate/backup-topics.md")).stream()
                 .dropWhile(line -> !line.equals("## A drill"))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("## "))

@@ -147,7 +147,7 @@ abstract class ConsumerLibraryScenarios extends ClientLibraryFixture {
 
     @Test
     void shouldRunTheExampleOfTheGuide(@TempDir Path work) throws IOException {
-        String guide = Files.readString(Installation.HOME.resolve("docs/client-library.md"));
+        String guide = Files.readString(Installation.HOME.resolve("docs/develop/client-library.md"));
         Files.writeString(work.resolve("Orders.java"), block(guide, "java"));
 
         RunningProcess orders = Installation.run(work, "kafka-run-class.sh", "Orders.java", bootstrap());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Where Apache's broker starts, ours starts with the same settings and environment, or refuses for a reason that {@code
- * docs/compatibility.md} lists. {@code -Dcomparison.settings=FIRST-LAST} selects the seeds.
+ * docs/migrate/differences.md} lists. {@code -Dcomparison.settings=FIRST-LAST} selects the seeds.
  */
 @Tag("comparison")
 class RealSettingsIT {
@@ -113,7 +113,7 @@ class RealSettingsIT {
 
     private static boolean isListedRefusal(String output) throws IOException {
         Matcher refused = REFUSED_SETTING.matcher(output);
-        String docs = Files.readString(Installation.HOME.resolve("docs/compatibility.md"));
+        String docs = Files.readString(Installation.HOME.resolve("docs/migrate/differences.md"));
         String list = docs.substring(
                 docs.indexOf("### Settings that prevent the start"), docs.indexOf("### Settings without an effect"));
         return refused.find() && list.contains("`" + refused.group(1));

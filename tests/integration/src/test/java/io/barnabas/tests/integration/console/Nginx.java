@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A real nginx with the {@code location} that docs/monitoring.md recommends. */
+/** A real nginx with the {@code location} that docs/operate/monitoring.md recommends. */
 final class Nginx implements AutoCloseable {
     private final int port = Ports.free();
     private final RunningProcess process;
@@ -24,9 +24,9 @@ final class Nginx implements AutoCloseable {
     /** @param listener the address of the broker's HTTP listener */
     Nginx(Path work, String listener) throws IOException {
         Matcher location = Pattern.compile("(?s)location /kafka/ \\{.*?}")
-                .matcher(Files.readString(Installation.HOME.resolve("docs/monitoring.md")));
+                .matcher(Files.readString(Installation.HOME.resolve("docs/operate/monitoring.md")));
         if (!location.find()) {
-            throw new AssertionError("docs/monitoring.md has no location for nginx");
+            throw new AssertionError("docs/operate/monitoring.md has no location for nginx");
         }
         Path folder = Files.createDirectories(work.resolve("nginx"));
         Files.writeString(

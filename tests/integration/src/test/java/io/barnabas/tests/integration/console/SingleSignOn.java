@@ -97,7 +97,7 @@ final class SingleSignOn implements AutoCloseable {
     /** The settings of the listener CONSOLE and of the HTTP listener, from the guide's first steps. */
     List<String> brokerSettings() throws IOException {
         String trust = " required ssl.truststore.type=PEM ssl.truststore.location=\"" + authority + "\"";
-        return withOwnAddresses("docs/security/single-sign-on.md")
+        return withOwnAddresses("docs/secure/single-sign-on.md")
                 .lines()
                 .takeWhile(line -> !line.equals("## A cluster with Kerberos"))
                 .map(line -> line.strip().replace(" required", trust))

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/security/single-sign-on.md in a real browser. {@code -Dscreenshots=FOLDER} saves a picture of each step. */
+/** Follows docs/secure/single-sign-on.md in a real browser. {@code -Dscreenshots=FOLDER} saves a picture of each step. */
 @Tag("thorough")
 class SingleSignOnIT {
     private static final String ALICE = "User:alice@example.com";

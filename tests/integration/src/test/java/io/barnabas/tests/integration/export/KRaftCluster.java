@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Follows docs/kraft-export.md with a stopped cluster. The processes of Apache Kafka 4 get only the settings that the plans print. */
+/** Follows docs/migrate/kafka-4-export.md with a stopped cluster. The processes of Apache Kafka 4 get only the settings that the plans print. */
 final class KRaftCluster implements AutoCloseable {
     static final String TOKEN_KEY = "key-of-tokens";
 

@@ -33,7 +33,7 @@ class MBeansIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /**
-     * Known differences. Tell users about them in docs/compatibility.md.
+     * Known differences. Tell users about them in docs/migrate/differences.md.
      *
      * @param parts each of them is in the line of at least one difference
      */

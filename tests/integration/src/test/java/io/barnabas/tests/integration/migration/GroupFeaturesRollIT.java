@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/mixed-clusters.md and docs/migrate/rollback.md to Barnabas, back to Apache Kafka, and to Barnabas again. */
+/** Follows docs/migrate/from-kafka.md and docs/migrate/rollback.md to Barnabas, back to Apache Kafka, and to Barnabas again. */
 @Tag("thorough")
 class GroupFeaturesRollIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

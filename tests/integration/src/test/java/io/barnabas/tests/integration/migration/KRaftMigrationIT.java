@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/migrate/to-kafka-4.md: three Barnabas brokers become Apache Kafka 4 by rolling restarts and Apache Kafka's migration to
+ * Follows docs/migrate/kafka-4-online.md: three Barnabas brokers become Apache Kafka 4 by rolling restarts and Apache Kafka's migration to
  * KRaft. A producer, a consumer group and transactional applications run throughout.
  */
 @Tag("rolls")

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Our brokers and tools on older ZooKeeper servers. Before 3.6, those have neither multi-reads nor persistent watches. */
 class OldZooKeeperIT {
-    /** The oldest release that docs/zookeeper.md names. The pom downloads it. */
+    /** The oldest release that docs/deploy/zookeeper.md names. The pom downloads it. */
     private static final String OLDEST = "3.4.13";
 
     private static final String NO_STANDBY = "that needs ZooKeeper 3.6 or later";

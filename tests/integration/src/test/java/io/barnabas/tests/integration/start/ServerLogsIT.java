@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the limits of the log files that docs/log-files.md states, with smaller files. */
+/** Tests the limits of the log files that docs/deploy/production.md states, with smaller files. */
 @Tag("thorough")
 class ServerLogsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
