@@ -55,6 +55,12 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- The optional library of barnabas-tools, with which kafka-resources.sh reads and writes its files. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -113,8 +119,20 @@
             <configuration>
               <includeScope>provided</includeScope>
               <includeTypes>jar</includeTypes>
+              <excludeArtifactIds>jackson-dataformat-yaml,snakeyaml</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/libs/schemas</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+          <execution>
+            <id>gather-yaml-libs</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>jackson-dataformat-yaml,snakeyaml</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/libs/yaml</outputDirectory>
             </configuration>
           </execution>
         </executions>
