@@ -1,9 +1,12 @@
 package io.barnabas.tools;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.TopicPartition;
 import java.io.PrintStream;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.function.Function;
 
 /** Builds a compact JSON object. The fields stay in the order in which they are added. */
 public final class JsonObject extends LinkedHashMap<String, Object> {
@@ -13,6 +16,21 @@ public final class JsonObject extends LinkedHashMap<String, Object> {
     public JsonObject with(String name, Object value) {
         put(name, value instanceof Double number && !Double.isFinite(number) ? number.toString() : value);
         return this;
+    }
+
+    /** Adds a number of the protocol, where a negative one means that it is unknown. That becomes null. */
+    public JsonObject withKnown(String name, long number) {
+        return with(name, number < 0 ? null : number);
+    }
+
+    /** Adds an array with the JSON form of each element. */
+    public <T> JsonObject withEach(String name, Collection<T> elements, Function<? super T, ?> form) {
+        return with(name, elements.stream().map(form).toList());
+    }
+
+    /** Starts an object with the fields {@code topic} and {@code partition}. */
+    public static JsonObject ofPartition(TopicPartition partition) {
+        return new JsonObject().with("topic", partition.topic()).with("partition", partition.partition());
     }
 
     /** Prints one line. It escapes more than JSON requires, because terminals also obey DEL and the C1 controls. */

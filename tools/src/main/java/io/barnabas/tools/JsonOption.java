@@ -1,11 +1,16 @@
 package io.barnabas.tools;
 
+import io.barnabas.cli.Heading;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The option {@code --json}. A Picocli mixin. */
+/** The option {@code --json}. A Picocli mixin. It starts a group in the help, so declare it last or before another heading. */
 public final class JsonOption {
+    @Heading("Output")
     @Option(
             names = "--json",
             scope = ScopeType.INHERIT,
@@ -22,6 +27,37 @@ public final class JsonOption {
             result.json().println(out);
         } else {
             result.printText(out);
+        }
+    }
+
+    /**
+     * Finds the parts of a result one by one.
+     *
+     * @param <E> its failure
+     */
+    public interface Search<E extends Exception> {
+        void run(Consumer<Result> found) throws E, InterruptedException;
+    }
+
+    /**
+     * Prints the text of each part as soon as it is found, or else one object with an array of all parts. If the search fails after
+     * it has found something, the object has those parts, as the text does.
+     */
+    public <E extends Exception> void printEach(String field, PrintStream out, Search<E> search)
+            throws E, InterruptedException {
+        if (!on) {
+            search.run(part -> part.printText(out));
+            return;
+        }
+        List<Result> parts = new ArrayList<>();
+        boolean complete = false;
+        try {
+            search.run(parts::add);
+            complete = true;
+        } finally {
+            if (complete || !parts.isEmpty()) {
+                new JsonObject().withEach(field, parts, Result::json).println(out);
+            }
         }
     }
 
