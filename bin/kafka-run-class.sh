@@ -324,7 +324,7 @@ case $role:$class in broker:* | registry:* | tool:io.barnabas.tools.*)
   if ! find_component plugins adapters/barnabas-plugins; then
     [ $role != broker ] || ! has_agent ||
       echo "If a Java agent needs classes of Apache Kafka, install or update them with: $base_dir/bin/install-component.sh plugins" >&2
-  elif [[ ${#other_jars[@]} != 0 || -n ${CLASSPATH-} ]] || has_agent || has_setting "$plugin_of_apache" "$@"; then
+  elif [[ ${#other_jars[@]} != 0 || -n ${CLASSPATH-} ]] || has_agent || has_setting "$plugin_of_apache" "$@" "${BARNABAS_COMMAND_CONFIG-}"; then
     plugin_jars=("${component_jars[@]}")
   fi
 esac

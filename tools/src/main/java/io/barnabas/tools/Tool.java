@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 
 /** The base of commands that talk to a cluster or read its files. It reports failures with the names of Apache Kafka's exceptions. */
@@ -37,6 +38,11 @@ public abstract class Tool extends BaseCommand {
     @Override
     protected String version() {
         return AppInfo.KAFKA_VERSION;
+    }
+
+    @Override
+    protected final Set<String> settingNames(Path file) throws IOException {
+        return TextFiles.properties(file, StandardCharsets.ISO_8859_1).stringPropertyNames();
     }
 
     @Override

@@ -5,6 +5,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -64,7 +66,7 @@ public abstract class BaseCommand implements Callable<Integer> {
 
     /** Runs the command from {@code main}, flushes its output and exits with its exit code. */
     public static void exit(BaseCommand command, String[] args) {
-        int exitCode = command.run(args);
+        int exitCode = command.run(System.getenv(), args);
         // checkError flushes.
         if (command.out.checkError() && exitCode != FAILURE && isOutputStored()) {
             command.err.println("The output could not be written, so it is incomplete. Is the disk full?");
@@ -85,8 +87,13 @@ public abstract class BaseCommand implements Callable<Integer> {
         }
     }
 
-    /** Runs the command and returns its exit code. */
+    /** Runs the command without environment variables, and returns its exit code. */
     public final int run(String... args) {
+        return run(Map.of(), args);
+    }
+
+    /** Runs the command and returns its exit code. */
+    public final int run(Map<String, String> environment, String... args) {
         CommandLine commandLine = commandLine();
         if (args.length > 1 && args[0].equals(Completion.OPTION)) {
             Completion.candidates(commandLine.getCommandSpec(), List.of(args).subList(1, args.length))
@@ -94,6 +101,12 @@ public abstract class BaseCommand implements Callable<Integer> {
             return SUCCESS;
         }
         parsed = commandLine.parseArgs(syntax.normalize(args, commandLine.getCommandSpec()));
+        if (environment.containsKey(ClusterVariables.SERVER) || environment.containsKey(ClusterVariables.CONFIG)) {
+            // As words of the command line, the defaults pass the same checks, and appear in the commands that hints
+            // suggest.
+            List<String> words = new ClusterVariables(this, parsed).complete(environment);
+            parsed = commandLine.parseArgs(words.toArray(String[]::new));
+        }
         List<CommandLine> commands = parsed.asCommandLineList();
         CommandLine last = commands.get(commands.size() - 1);
         try {
@@ -158,6 +171,11 @@ public abstract class BaseCommand implements Callable<Integer> {
     protected int failed(Exception failure) {
         err.println(failure.getMessage() == null ? failure : failure.getMessage());
         return FAILURE;
+    }
+
+    /** Returns the keys in a file that is given as {@code --command-config}. A command that {@link UsesCluster} must override it. */
+    protected Set<String> settingNames(Path file) throws IOException {
+        throw new UnsupportedOperationException("This command reads no settings of clients");
     }
 
     /** The answer to an option with {@code versionHelp}. */

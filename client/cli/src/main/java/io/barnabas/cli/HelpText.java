@@ -43,6 +43,9 @@ final class HelpText {
         section(text, "Arguments", help.parameterList());
         groups(command.getCommandSpec())
                 .forEach((heading, options) -> section(text, heading, help.optionListExcludingGroups(options)));
+        if (command.getCommandSpec().root().userObject().getClass().isAnnotationPresent(UsesCluster.class)) {
+            section(text, "Environment", ClusterVariables.HELP.indent(2));
+        }
         // Examples are not wrapped, so that they can be pasted.
         section(text, "Examples", String.join("\n", usage.footer()).indent(2));
         return translate(text.toString(), LETTERS, MARKS);

@@ -3,6 +3,7 @@ package io.barnabas.cli;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -88,7 +89,7 @@ final class Mistakes {
         List<String> names = new ArrayList<>();
         for (OptionSpec option : command.options()) {
             if (!option.hidden()) {
-                names.add(name(option));
+                names.addAll(longNames(option));
             }
         }
         String meant = names.contains(typed) ? typed : Spelling.nearest(typed, names);
@@ -126,7 +127,15 @@ final class Mistakes {
                         || error.getMessage().startsWith("Missing required option"));
     }
 
+    /** An option that has several long names declares Apache's first, because scripts match Apache's messages. */
     private static String name(ArgSpec argument) {
-        return argument instanceof OptionSpec option ? option.longestName().substring(2) : argument.paramLabel();
+        return argument instanceof OptionSpec option ? longNames(option).get(0) : argument.paramLabel();
+    }
+
+    private static List<String> longNames(OptionSpec option) {
+        return Stream.of(option.names())
+                .filter(name -> name.startsWith("--"))
+                .map(name -> name.substring(2))
+                .toList();
     }
 }

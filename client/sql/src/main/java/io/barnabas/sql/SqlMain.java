@@ -5,6 +5,7 @@ import io.barnabas.cli.Spelling;
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.TerminalOutput;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.common.TextFiles;
 import io.barnabas.sql.catalog.KafkaTopics;
 import io.barnabas.sql.job.NamedJob;
@@ -16,13 +17,16 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The command {@code kafka-sql.sh}. */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-sql.sh",
         description = "Runs SQL on topics. Each topic is a table.",
@@ -55,6 +59,11 @@ public final class SqlMain extends BaseCommand {
             out = new TerminalOutput(out, StandardCharsets.UTF_8, System.getenv());
         }
         exit(new SqlMain(out, System.err), args);
+    }
+
+    @Override
+    protected Set<String> settingNames(Path file) throws IOException {
+        return TextFiles.properties(file, StandardCharsets.UTF_8).stringPropertyNames();
     }
 
     @Override

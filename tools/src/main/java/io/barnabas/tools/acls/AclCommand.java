@@ -2,6 +2,7 @@ package io.barnabas.tools.acls;
 
 import io.barnabas.acl.Acls;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AccessControlEntryFilter;
 import io.barnabas.common.acl.AclBinding;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-acls.sh}: lists, adds, removes and explains ACLs. */
+@UsesCluster(changedBy = {"--add", "--remove"})
 @Command(
         name = "kafka-acls.sh",
         description = "Lists, adds, removes and explains ACLs, the rules for who may do what in the cluster.",

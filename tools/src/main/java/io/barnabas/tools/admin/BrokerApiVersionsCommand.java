@@ -2,6 +2,7 @@ package io.barnabas.tools.admin;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.VersionRange;
 import io.barnabas.clients.admin.Admin;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-broker-api-versions.sh}: prints the API versions that each broker supports. */
+@UsesCluster
 @Command(
         name = "kafka-broker-api-versions.sh",
         description = "Prints the requests that each broker understands, with their versions.",

@@ -2,6 +2,7 @@ package io.barnabas.tools.admin;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.SharedHelp;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code kafka-cluster.sh}: prints the cluster id, or unregisters a broker. */
+@UsesCluster(changedBy = "unregister")
 @Command(
         name = "kafka-cluster.sh",
         description = "Prints the id of a cluster.",
@@ -46,7 +48,7 @@ public final class ClusterTool extends AdminTool {
         String bootstrapServer;
 
         @Option(
-                names = {"-c", "--config"},
+                names = {"-c", "--config", "--command-config"},
                 paramLabel = "FILE",
                 description = SharedHelp.CLIENT_SETTINGS)
         String config;

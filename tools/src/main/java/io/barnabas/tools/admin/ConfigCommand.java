@@ -1,6 +1,7 @@
 package io.barnabas.tools.admin;
 
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.AlterConfigOp;
 import io.barnabas.clients.admin.AlterConfigsOptions;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-configs.sh}: settings of topics, groups and brokers, and those of users, clients and addresses. */
+@UsesCluster(changedBy = "--alter")
 @Command(
         name = "kafka-configs.sh",
         description =

@@ -3,6 +3,7 @@ package io.barnabas.tools.admin;
 import static io.barnabas.tools.admin.DelegationTokenCommandOptions.principals;
 
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.CreateDelegationTokenOptions;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-delegation-tokens.sh}: creates, renews, expires and describes delegation tokens. */
+@UsesCluster(changedBy = {"--create", "--renew", "--expire"})
 @Command(
         name = "kafka-delegation-tokens.sh",
         description = "Manages delegation tokens, with which a job logs in for a user without that user's password.",

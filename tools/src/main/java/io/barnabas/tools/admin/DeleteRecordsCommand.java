@@ -2,6 +2,7 @@ package io.barnabas.tools.admin;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.Admin;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-delete-records.sh}: deletes the records before given offsets. */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-delete-records.sh",
         description = "Deletes the oldest records of partitions, up to an offset. This cannot be undone.",

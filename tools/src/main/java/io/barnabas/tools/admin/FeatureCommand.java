@@ -3,6 +3,7 @@ package io.barnabas.tools.admin;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code kafka-features.sh}: the features that the brokers of a cluster have agreed to use (KIP-584). */
+@UsesCluster(changedBy = {"upgrade", "downgrade", "disable"})
 @Command(
         name = "kafka-features.sh",
         description =

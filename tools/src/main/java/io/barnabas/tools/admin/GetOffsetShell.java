@@ -3,6 +3,7 @@ package io.barnabas.tools.admin;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.OffsetInfo;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-get-offsets.sh}: offsets of partitions, by position or time. */
+@UsesCluster
 @Command(
         name = "kafka-get-offsets.sh",
         description = "Prints the offset of partitions at their end, their start or a time, as TOPIC:PARTITION:OFFSET.",

@@ -3,6 +3,7 @@ package io.barnabas.tools.admin;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.admin.Admin;
@@ -34,6 +35,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-leader-election.sh}: starts preferred or unclean leader elections. */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-leader-election.sh",
         description =
@@ -64,7 +66,10 @@ public final class LeaderElectionCommand extends AdminTool {
     @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
     String bootstrapServer;
 
-    @Option(names = "--admin.config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    @Option(
+            names = {"--admin.config", "--command-config"},
+            paramLabel = "FILE",
+            description = SharedHelp.CLIENT_SETTINGS)
     String adminConfig;
 
     @Heading("Which partitions (choose one)")

@@ -3,6 +3,7 @@ package io.barnabas.tools.admin;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.LogDirDescription;
 import io.barnabas.clients.admin.LogDirDescription.ReplicaInfo;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-log-dirs.sh}: prints the log directories of brokers and their partitions as JSON. */
+@UsesCluster
 @Command(
         name = "kafka-log-dirs.sh",
         description = "Shows which replicas are in each of the brokers' log directories, and their sizes.",

@@ -2,6 +2,7 @@ package io.barnabas.tools.admin;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.admin.Admin;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code kafka-replica-verification.sh}: compares the replicas of partitions until it is stopped, or those of compacted topics once. */
+@UsesCluster
 @Command(
         name = "kafka-replica-verification.sh",
         description =
@@ -53,7 +55,7 @@ public final class ReplicaVerificationTool extends AdminTool {
 
     @Heading("Connection")
     @Option(
-            names = "--broker-list",
+            names = {"--broker-list", "--bootstrap-server"},
             paramLabel = "HOST:PORT",
             required = true,
             description = SharedHelp.BOOTSTRAP_SERVER)
@@ -80,10 +82,7 @@ public final class ReplicaVerificationTool extends AdminTool {
                     "Compare what each replica of a compacted topic gives a read_committed reader from the start. Exits with 1 if replicas differ or cannot be compared.")
     boolean compacted;
 
-    @Option(
-            names = "--command-config",
-            paramLabel = "FILE",
-            description = SharedHelp.CLIENT_SETTINGS + " Needs --compacted.")
+    @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
     String commandConfig;
 
     @Heading("Pace")
@@ -127,8 +126,6 @@ public final class ReplicaVerificationTool extends AdminTool {
         ClientLogger log = new ClientLogger("");
         if (compacted) {
             given().exclude("compacted", "time", "report-interval-ms", "max-wait-ms");
-        } else if (commandConfig != null) {
-            given().require("compacted");
         } else {
             log.warn(LOGGER, "This tool is deprecated and may be removed in a future major release.");
         }
@@ -145,7 +142,7 @@ public final class ReplicaVerificationTool extends AdminTool {
                         ? SUCCESS
                         : FAILURE;
             }
-            verifier = verifier(topics, initialOffsets(admin, topics));
+            verifier = verifier(topics, initialOffsets(admin, topics), ClientConfigs.security(settings));
         }
         return verifier.run() ? SUCCESS : FAILURE;
     }
@@ -190,7 +187,8 @@ public final class ReplicaVerificationTool extends AdminTool {
         return offsets;
     }
 
-    private ReplicaVerifier verifier(List<TopicDescription> topics, Map<TopicPartition, Long> offsets) {
+    private ReplicaVerifier verifier(
+            List<TopicDescription> topics, Map<TopicPartition, Long> offsets, ClientSecurity security) {
         Map<Node, List<TopicPartition>> partitions = new TreeMap<>(Comparator.comparingInt(Node::id));
         Map<String, Uuid> ids = new HashMap<>();
         for (TopicDescription topic : topics) {
@@ -204,8 +202,7 @@ public final class ReplicaVerificationTool extends AdminTool {
             }
         }
         Map<ReplicaReader, List<TopicPartition>> readers = new LinkedHashMap<>();
-        partitions.forEach(
-                (broker, own) -> readers.put(new ReplicaReader(broker, ClientSecurity.PLAINTEXT, ids, maxWaitMs), own));
+        partitions.forEach((broker, own) -> readers.put(new ReplicaReader(broker, security, ids, maxWaitMs), own));
         return new ReplicaVerifier(readers, offsets, fetchBytes, reportIntervalMs, out, err);
     }
 

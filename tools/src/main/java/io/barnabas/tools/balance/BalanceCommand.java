@@ -4,6 +4,7 @@ import static io.barnabas.common.Quantities.count;
 
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.TopicPartitionReplica;
@@ -28,6 +29,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-balance.sh}: shows and controls the balancer. Every failure gives the exit code 1. */
+@UsesCluster(
+        changedBy = {
+            "--execute",
+            "--pause",
+            "--resume",
+            "--drain",
+            "--undrain",
+            "--demote",
+            "--undemote",
+            "--mode",
+            "--throttle"
+        })
 @Command(
         name = "kafka-balance.sh",
         description =

@@ -3,6 +3,7 @@ package io.barnabas.tools.clients;
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.TerminalOutput;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.FeatureMetadata;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-clients.sh}: lists the clients of all brokers by their load. */
+@UsesCluster
 @Command(
         name = "kafka-clients.sh",
         description = "Lists the clients of all brokers by the load that they have caused in the last seconds.",

@@ -1,5 +1,6 @@
 package io.barnabas.tools.console;
 
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.consumer.Consumer;
 import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.consumer.ConsumerRecords;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-console-consumer.sh}: shows the records of a topic on standard output. */
+@UsesCluster(changedBy = "--group")
 @Command(
         name = "kafka-console-consumer.sh",
         description = "Prints the records of a topic on standard output, one per line.",

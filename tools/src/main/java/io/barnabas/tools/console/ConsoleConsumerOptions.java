@@ -41,7 +41,10 @@ final class ConsoleConsumerOptions {
     @Mixin
     final Bootstrap bootstrap = new Bootstrap();
 
-    @Option(names = "--consumer.config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    @Option(
+            names = {"--consumer.config", "--command-config"},
+            paramLabel = "FILE",
+            description = SharedHelp.CLIENT_SETTINGS)
     String consumerConfig;
 
     @Option(

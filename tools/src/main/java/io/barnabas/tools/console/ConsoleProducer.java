@@ -2,6 +2,7 @@ package io.barnabas.tools.console;
 
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.producer.Producer;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-console-producer.sh}: writes each line of standard input to a topic. */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-console-producer.sh",
         description = "Writes each line of standard input to a topic, as one record.",

@@ -39,7 +39,10 @@ final class ConsoleProducerOptions {
     @Mixin
     final Bootstrap bootstrap = new Bootstrap();
 
-    @Option(names = "--producer.config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    @Option(
+            names = {"--producer.config", "--command-config"},
+            paramLabel = "FILE",
+            description = SharedHelp.CLIENT_SETTINGS)
     String producerConfig;
 
     @Option(

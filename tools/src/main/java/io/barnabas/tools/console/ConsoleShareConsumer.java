@@ -1,6 +1,7 @@
 package io.barnabas.tools.console;
 
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.consumer.AcknowledgeType;
 import io.barnabas.clients.consumer.AcknowledgementFailedException;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-console-share-consumer.sh}: prints the records that a share group delivers to it, and acknowledges them. */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-console-share-consumer.sh",
         description = "Takes records from a topic as from a queue, and prints them on standard output.",

@@ -4,6 +4,7 @@ import io.barnabas.cli.Color;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapServers;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.common.security.SecurityProtocol;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Option;
  * {@code kafka-doctor.sh}: explains why a client cannot use its cluster, or runs {@link MayStop} or the {@link Preflight}. The
  * exit status is 0 if there is no problem.
  */
+@UsesCluster(changedBy = "--round-trip", notFor = "--preflight")
 @Command(
         name = "kafka-doctor.sh",
         description = "Checks step by step whether a client can use a cluster, and says what to fix. Exits with 1 if a"

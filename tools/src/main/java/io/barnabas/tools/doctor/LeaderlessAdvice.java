@@ -59,7 +59,7 @@ record LeaderlessAdvice(String topic, String zooKeeper, String commandConfig) {
             if (advice.offersUncleanElection()) {
                 lines.add(INDENT + "kafka-leader-election.sh --bootstrap-server "
                         + ShellWord.quote(examination.speaking())
-                        + (commandConfig == null ? " " : " --admin.config " + ShellWord.quote(commandConfig) + " ")
+                        + (commandConfig == null ? " " : " --command-config " + ShellWord.quote(commandConfig) + " ")
                         + ElectionAdvice.uncleanArguments(partition));
             }
         }

@@ -4,6 +4,7 @@ import static io.barnabas.common.Quantities.count;
 
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.AlterConfigOp;
 import io.barnabas.clients.admin.Config;
@@ -42,6 +43,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-encryption.sh}: controls encryption at rest. The brokers do the work, so the command can be ended and repeated. */
+@UsesCluster(
+        changedBy = {"--enable", "--disable", "--rotate"},
+        notFor = "--create-key-file")
 @Command(
         name = "kafka-encryption.sh",
         description = "Encrypts the records on the brokers' disks, and manages the master key.",

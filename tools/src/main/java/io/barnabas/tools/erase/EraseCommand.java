@@ -4,6 +4,7 @@ import static io.barnabas.common.Quantities.count;
 
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.clients.admin.PrivateCalls;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-erase.sh}: erases all records with certain keys. Only hashes of the keys leave it, except in tombstones. */
+@UsesCluster(changedBy = {"--execute", "--abandon", "--accept-restored"})
 @Command(
         name = "kafka-erase.sh",
         description = "Removes all records with certain keys from every replica of a topic, and proves it.",

@@ -1,6 +1,7 @@
 package io.barnabas.tools.groups;
 
 import io.barnabas.cli.TerminalOutput;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
@@ -21,6 +22,9 @@ import picocli.CommandLine.Mixin;
  * {@code kafka-consumer-groups.sh}: lists, describes and deletes groups and moves them to other offsets. As in Apache's
  * command, a failed request is reported on standard output.
  */
+@UsesCluster(
+        changedBy = {"--execute", "--delete", "--delete-offsets"},
+        notFor = "--validate-regex")
 @Command(
         name = "kafka-consumer-groups.sh",
         description = "Shows how far consumer groups have read, moves them to other offsets, and deletes them.",

@@ -2,6 +2,7 @@ package io.barnabas.tools.groups;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupListing;
 import io.barnabas.clients.admin.GroupType;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-groups.sh} (KIP-1043): lists the groups of all types, as Apache Kafka 4.4 does. */
+@UsesCluster
 @Command(
         name = "kafka-groups.sh",
         description = "Lists the groups of all types: classic groups, consumer groups and share groups.",

@@ -1,5 +1,6 @@
 package io.barnabas.tools.groups;
 
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.clients.admin.ConsumerGroupState;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Mixin;
  * {@code kafka-share-groups.sh} (KIP-932): lists, describes and deletes share groups and moves them to other offsets. As in Apache
  * Kafka 4.4, a failed request is reported on standard output, except by our own {@code --export-offsets}.
  */
+@UsesCluster(changedBy = {"--execute", "--delete", "--delete-offsets"})
 @Command(
         name = "kafka-share-groups.sh",
         description = "Shows how far share groups have come, moves them to other offsets, and deletes them.",

@@ -2,6 +2,7 @@ package io.barnabas.tools.groups;
 
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.TerminalOutput;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Mixin;
  * {@code kafka-streams-application-reset.sh}: lets a Kafka Streams application process its input again. It moves the offsets of
  * the input topics and deletes the internal topics.
  */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-streams-application-reset.sh",
         description = "Lets a stopped Kafka Streams application process its input again: it moves the offsets"

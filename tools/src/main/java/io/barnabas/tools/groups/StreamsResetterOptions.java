@@ -58,7 +58,10 @@ final class StreamsResetterOptions {
             description = "Brokers to contact first, separated by commas. Default: localhost:9092.")
     String bootstrapServer;
 
-    @Option(names = "--config-file", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
+    @Option(
+            names = {"--config-file", "--command-config"},
+            paramLabel = "FILE",
+            description = SharedHelp.CLIENT_SETTINGS)
     String configFile;
 
     @Heading("Where to start in the input topics (choose one)")

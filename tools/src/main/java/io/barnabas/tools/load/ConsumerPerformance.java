@@ -1,6 +1,7 @@
 package io.barnabas.tools.load;
 
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.consumer.Consumer;
 import io.barnabas.clients.consumer.ConsumerRebalanceListener;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-consumer-perf-test.sh}: reads records and prints the throughput. */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-consumer-perf-test.sh",
         description = "Measures how fast one consumer reads a topic.",

@@ -24,7 +24,7 @@ final class ConsumerPerformanceOptions {
     String bootstrapServer;
 
     @Option(
-            names = "--consumer.config",
+            names = {"--consumer.config", "--command-config"},
             paramLabel = "FILE",
             description = "A properties file with consumer settings. The options override it.")
     String consumerConfig;

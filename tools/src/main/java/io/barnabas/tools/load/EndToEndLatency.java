@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kafka-e2e-latency.sh}: repeatedly measures the time that one record takes from a producer to a consumer. */
@@ -48,7 +49,10 @@ public final class EndToEndLatency extends Tool {
     private static final int SHOWN_EVERY = 1000;
     private static final double NANOS_PER_MS = 1e6;
 
-    @Parameters(index = "0", paramLabel = "BROKERS", description = SharedHelp.BOOTSTRAP_SERVER)
+    @Parameters(
+            index = "0",
+            paramLabel = "BROKERS",
+            description = "Brokers to contact first, separated by commas. Required.")
     String brokers;
 
     @Parameters(
@@ -72,6 +76,9 @@ public final class EndToEndLatency extends Tool {
     @Parameters(index = "5", arity = "0..1", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
     String file = "";
 
+    @Option(names = "--command-config", paramLabel = "FILE", description = "Another way to give FILE.")
+    String commandConfig;
+
     EndToEndLatency(PrintStream out, PrintStream err) {
         super(Syntax.ARGPARSE, out, err);
     }
@@ -84,6 +91,12 @@ public final class EndToEndLatency extends Tool {
     public Integer call() throws IOException, ExecutionException, InterruptedException {
         if (!acks.equals("1") && !acks.equals("all")) {
             throw new UsageException("Latency testing requires synchronous acknowledgement.", "ACKS is 1 or all.");
+        }
+        if (commandConfig != null) {
+            if (!file.isBlank()) {
+                throw new UsageException("Give either FILE or --command-config");
+            }
+            file = commandConfig;
         }
         Map<String, String> reading = settings();
         reading.put(ConsumerConfig.GROUP_ID, "test-group-" + System.currentTimeMillis());

@@ -4,6 +4,7 @@ import io.barnabas.cli.Heading;
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.producer.Callback;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-producer-perf-test.sh}: sends records and prints throughput and latency. */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-producer-perf-test.sh",
         description = "Measures the throughput and the latency of one producer.",
@@ -84,6 +86,12 @@ public final class ProducerPerformance extends Tool {
 
     @Heading("Producer (at least one is required)")
     @Option(
+            names = "--bootstrap-server",
+            paramLabel = "HOST:PORT",
+            description = "Brokers to contact first, separated by commas. It overrides the setting bootstrap.servers.")
+    String bootstrapServer;
+
+    @Option(
             names = "--producer-props",
             paramLabel = "KEY=VALUE",
             arity = "1..*",
@@ -92,7 +100,10 @@ public final class ProducerPerformance extends Tool {
                     "Settings such as bootstrap.servers=localhost:9092, separated by spaces. They override the file.")
     List<String> properties = new ArrayList<>();
 
-    @Option(names = "--producer.config", paramLabel = "FILE", description = "A properties file with producer settings.")
+    @Option(
+            names = {"--producer.config", "--command-config"},
+            paramLabel = "FILE",
+            description = "A properties file with producer settings.")
     String producerConfig;
 
     @Heading("Transactions")
@@ -127,7 +138,7 @@ public final class ProducerPerformance extends Tool {
     @Override
     public Integer call() throws IOException, InterruptedException {
         given().requireOne("record-size", "payload-file", "payload-monotonic");
-        if (properties.isEmpty() && producerConfig == null) {
+        if (properties.isEmpty() && producerConfig == null && bootstrapServer == null) {
             throw new UsageException("Either --producer-props or --producer.config must be specified.");
         }
         Map<String, String> settings = settings();
@@ -173,6 +184,9 @@ public final class ProducerPerformance extends Tool {
                 throw new UsageException("Invalid property: " + property, "write KEY=VALUE, with one equals sign.");
             }
             settings.put(pieces[0], pieces[1]);
+        }
+        if (bootstrapServer != null) {
+            settings.put(ClientConfigs.BOOTSTRAP_SERVERS, bootstrapServer);
         }
         if (transactionMs > 0) {
             settings.put(ProducerConfig.TRANSACTIONAL_ID, transactionalId);

@@ -2,6 +2,7 @@ package io.barnabas.tools.load;
 
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-verifiable-consumer.sh}: reads a topic in a group and prints every event as JSON. */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-verifiable-consumer.sh",
         description =
@@ -54,7 +56,7 @@ public final class VerifiableConsumer extends Tool implements ConsumerRebalanceL
     final VerifiableOptions connection = new VerifiableOptions();
 
     @Option(
-            names = "--consumer.config",
+            names = {"--consumer.config", "--command-config"},
             paramLabel = "FILE",
             description = "A properties file with consumer settings. The options and their defaults override it.")
     String consumerConfig;

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.producer.Producer;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-verifiable-producer.sh}: sends numbers and prints, as JSON, whether each one was acknowledged. */
+@UsesCluster(changedBy = UsesCluster.ALWAYS)
 @Command(
         name = "kafka-verifiable-producer.sh",
         description =
@@ -38,7 +40,7 @@ public final class VerifiableProducer extends Tool {
     final VerifiableOptions connection = new VerifiableOptions();
 
     @Option(
-            names = "--producer.config",
+            names = {"--producer.config", "--command-config"},
             paramLabel = "FILE",
             description = "A properties file with producer settings. It overrides the options.")
     String producerConfig;

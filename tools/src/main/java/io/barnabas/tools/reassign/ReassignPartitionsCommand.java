@@ -1,6 +1,7 @@
 package io.barnabas.tools.reassign;
 
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-reassign-partitions.sh}: moves replicas between brokers, and between their folders. */
+@UsesCluster(changedBy = {"--execute", "--verify", "--cancel"})
 @Command(
         name = "kafka-reassign-partitions.sh",
         description = "Moves the replicas of partitions to other brokers or log directories.",

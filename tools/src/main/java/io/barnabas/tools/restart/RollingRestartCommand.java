@@ -5,6 +5,7 @@ import static io.barnabas.common.Quantities.count;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeRestartsResponseData.RegisteredBroker;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-rolling-restart.sh}: plans, runs, resumes and aborts a {@link RollingRestart}. Every failure gives the exit code 1. */
+@UsesCluster(changedBy = {"--execute", "--resume", "--abort"})
 @Command(
         name = "kafka-rolling-restart.sh",
         description =

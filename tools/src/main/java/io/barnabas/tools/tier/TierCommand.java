@@ -6,6 +6,7 @@ import static io.barnabas.tools.tier.ClientCluster.unless;
 
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ClusterDescription;
 import io.barnabas.clients.admin.Config;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-tier.sh}: shows tiered topics, and compares the built-in store with {@code __remote_log_metadata}. */
+@UsesCluster(changedBy = "--execute")
 @Command(
         name = "kafka-tier.sh",
         description =

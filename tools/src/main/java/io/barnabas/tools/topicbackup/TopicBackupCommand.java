@@ -2,6 +2,7 @@ package io.barnabas.tools.topicbackup;
 
 import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
@@ -23,6 +24,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-backup.sh}: saves the records of topics, and restores them into a running cluster or as a new one. */
+@UsesCluster(
+        changedBy = "--execute",
+        notFor = {
+            "--list",
+            "--verify",
+            "--check",
+            "--prune",
+            "--plan-cluster",
+            "--restore-broker",
+            "--restore-zookeeper"
+        })
 @Command(
         name = "kafka-backup.sh",
         description =

@@ -2,6 +2,7 @@ package io.barnabas.tools.topics;
 
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.TerminalOutput;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.clients.ClientLogger;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code kafka-topics.sh}: creates, lists, describes, grows and deletes topics. */
+@UsesCluster(changedBy = {"--create", "--alter", "--delete"})
 @Command(
         name = "kafka-topics.sh",
         description = "Creates, lists, describes, grows and deletes topics.",

@@ -3,6 +3,7 @@ package io.barnabas.tools.transactions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.AbortTransactionSpec;
 import io.barnabas.clients.admin.Admin;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code kafka-transactions.sh}: lists and describes transactions, and aborts hanging ones. */
+@UsesCluster(changedBy = "abort")
 @Command(
         name = "kafka-transactions.sh",
         description = "Shows transactions and their producers, and finds and aborts transactions that hang.",

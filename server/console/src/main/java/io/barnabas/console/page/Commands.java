@@ -33,14 +33,7 @@ public record Commands(String server, boolean isSecured) {
      * @param tool the script's name without its folder and ending, such as {@code kafka-topics}
      */
     public String of(String tool, String arguments) {
-        String settings =
-                switch (tool) {
-                    case "kafka-leader-election" -> "--admin.config";
-                    case "kafka-console-producer" -> "--producer.config";
-                    case "kafka-console-consumer" -> "--consumer.config";
-                    default -> "--command-config";
-                };
         return "bin/" + tool + ".sh --bootstrap-server " + ShellWord.quote(server) + " "
-                + (isSecured ? settings + " client.properties " : "") + arguments;
+                + (isSecured ? "--command-config client.properties " : "") + arguments;
     }
 }

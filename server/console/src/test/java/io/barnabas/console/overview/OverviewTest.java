@@ -63,7 +63,7 @@ class OverviewTest {
 
     @Test
     void shouldSayHowToBeginInAnEmptyCluster() {
-        assertShows("No problems", "Create a topic", "producer.sh --bootstrap-server host:9092 --producer.config");
+        assertShows("No problems", "Create a topic", "producer.sh --bootstrap-server host:9092 --command-config");
     }
 
     @Test

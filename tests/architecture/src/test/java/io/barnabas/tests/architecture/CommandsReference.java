@@ -73,7 +73,7 @@ final class CommandsReference {
         return HEAD + scripts + commands;
     }
 
-    private static CommandSpec model(Class<?> type) throws ReflectiveOperationException {
+    static CommandSpec model(Class<?> type) throws ReflectiveOperationException {
         Constructor<?> constructor = Stream.of(type.getDeclaredConstructors())
                 .max(Comparator.comparing(Constructor::getParameterCount))
                 .orElseThrow();

@@ -1,0 +1,115 @@
+package io.barnabas.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * The environment variables that name a cluster once for all commands. They apply together or not at all. Otherwise the credentials of one
+ * cluster would be sent to another.
+ */
+final class ClusterVariables {
+    static final String SERVER = "BARNABAS_BOOTSTRAP_SERVER";
+    static final String CONFIG = "BARNABAS_COMMAND_CONFIG";
+    static final String HELP = SERVER + " and " + CONFIG + " are the defaults of --bootstrap-server and\n"
+            + "--command-config. Both are ignored if an option or a file of settings names a cluster.";
+
+    private static final String SERVER_OPTION = "--bootstrap-server";
+    private static final String CONFIG_OPTION = "--command-config";
+    private static final Set<String> NAMING_OPTIONS = Set.of(
+            SERVER_OPTION, "--bootstrap-servers", "--bootstrap-controller", "--zookeeper", "--authorizer-properties");
+
+    private final BaseCommand command;
+    private final UsesCluster use;
+    private final ParseResult parsed;
+    private final List<OptionSpec> options = new ArrayList<>();
+    private final List<String> actions = new ArrayList<>(List.of(UsesCluster.ALWAYS));
+
+    /** @param parsed the command line as the user typed it */
+    ClusterVariables(BaseCommand command, ParseResult parsed) {
+        this.command = command;
+        this.use = command.getClass().getAnnotation(UsesCluster.class);
+        this.parsed = parsed;
+        for (ParseResult each = parsed; each != null; each = each.subcommand()) {
+            actions.add(each.commandSpec().name());
+            options.addAll(each.matchedOptions());
+        }
+        options.forEach(option -> actions.addAll(List.of(option.names())));
+    }
+
+    /** Returns the command line with an option for each variable that applies. */
+    List<String> complete(Map<String, String> environment) {
+        List<String> words = new ArrayList<>(parsed.originalArgs());
+        if (use == null || hasAny("--help", "--version") || hasAny(use.notFor()) || namesCluster()) {
+            return words;
+        }
+        String server = environment.getOrDefault(SERVER, "");
+        String file = actions.contains(CONFIG_OPTION) ? "" : environment.getOrDefault(CONFIG, "");
+        String doubt = doubtAboutFiles();
+        if (doubt != null) {
+            if (!server.isEmpty()) {
+                command.err.println("Note: " + SERVER + " is ignored, because " + doubt + ".");
+            }
+            return words;
+        }
+        boolean followSubcommand = parsed.commandSpec().findOption(SERVER_OPTION) == null;
+        if (followSubcommand && parsed.subcommand() == null) {
+            return words;
+        }
+        int position = followSubcommand ? words.size() : 0;
+        if (!file.isEmpty()) {
+            words.addAll(position, List.of(CONFIG_OPTION, file));
+        }
+        if (!server.isEmpty()) {
+            words.addAll(position, List.of(SERVER_OPTION, server));
+            if (hasAny(use.changedBy()) && StandardStream.ERR.isTerminal()) {
+                Color.WARNING.println(command.err, "Using the cluster at " + server + ", from " + SERVER + ".");
+            }
+        }
+        return words;
+    }
+
+    private boolean hasAny(String... wanted) {
+        return Stream.of(wanted).anyMatch(actions::contains);
+    }
+
+    private boolean namesCluster() {
+        // In two commands, --broker-list takes the ids of brokers.
+        return actions.stream().anyMatch(NAMING_OPTIONS::contains)
+                || valuesOf("--broker-list").anyMatch(brokers -> !brokers.matches("[\\d,\\s]*"))
+                || parsed.originalArgs().stream()
+                        .anyMatch(word -> word.matches("(?s)(-[\\w-]+=)?\\s*bootstrap\\.servers\\s*=.*"));
+    }
+
+    /** Returns why the files of settings on the command line may be meant for another cluster, or null. */
+    private String doubtAboutFiles() {
+        for (String file : valuesOf(CONFIG_OPTION).toList()) {
+            try {
+                Path path = Path.of(file);
+                if (Files.exists(path) && !Files.isRegularFile(path)) {
+                    // A pipe can be read only once, and the command needs its content.
+                    return file + " is not a regular file, and may name another cluster";
+                } else if (command.settingNames(path).contains("bootstrap.servers")) {
+                    return file + " sets bootstrap.servers";
+                }
+            } catch (IOException | InvalidPathException e) {
+                // The command fails on this file before it connects, and says why.
+            }
+        }
+        return null;
+    }
+
+    private Stream<String> valuesOf(String name) {
+        return options.stream()
+                .filter(option -> List.of(option.names()).contains(name))
+                .flatMap(option -> option.originalStringValues().stream());
+    }
+}
