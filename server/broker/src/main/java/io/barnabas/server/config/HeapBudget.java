@@ -2,7 +2,7 @@ package io.barnabas.server.config;
 
 /**
  * The parts of a broker's heap that clients can fill. They are in one place because their sum, with all reserves, must stay below
- * the heap. docs/deploy/sizing.md adds them up.
+ * the heap. docs/reference/limits.md adds them up.
  */
 public enum HeapBudget {
     /** State, requests and connections together, without their reserves. See {@link CommonHeap}. */

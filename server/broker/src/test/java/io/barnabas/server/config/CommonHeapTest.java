@@ -20,7 +20,7 @@ class CommonHeapTest {
         share.measureWith(() -> bytes);
     }
 
-    /** docs/deploy/sizing.md names these numbers. */
+    /** docs/reference/limits.md names these numbers. */
     @ParameterizedTest
     @CsvSource({"256, 19", "512, 33", "1024, 56", "6144, 391"})
     void shouldLeaveHeapWhenAllBudgetsAndReservesAreUsedInAnyOrder(long heapMib, long leftMib) {
