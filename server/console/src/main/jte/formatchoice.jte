@@ -1,4 +1,4 @@
-@import io.barnabas.console.messages.FieldFormat
+@import io.barnabas.common.search.FieldFormat
 @param String label
 @param String name
 @param String chosen

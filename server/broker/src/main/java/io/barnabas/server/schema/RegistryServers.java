@@ -1,10 +1,10 @@
 package io.barnabas.server.schema;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.record.SchemaId;
 import io.barnabas.common.rest.RestClient;
 import io.barnabas.server.config.SchemaRegistryConfig;
 import io.barnabas.server.rest.RestServer;
-import io.barnabas.storage.validation.SchemaId;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;

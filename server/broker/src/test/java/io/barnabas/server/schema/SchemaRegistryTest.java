@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.barnabas.common.record.SchemaId;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.SchemaRegistryConfig;
-import io.barnabas.storage.validation.SchemaId;
 import io.barnabas.storage.validation.SchemaIds.Result;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,10 +1,10 @@
 package io.barnabas.console.action;
 
+import io.barnabas.common.search.Message;
 import io.barnabas.console.action.MessageSending.Content;
 import io.barnabas.console.action.MessageSending.Target;
 import io.barnabas.console.messages.CommittedScan;
 import io.barnabas.console.messages.CommittedScan.FetchException;
-import io.barnabas.console.messages.Message;
 import io.barnabas.console.messages.SearchRange;
 import io.barnabas.console.page.Format;
 import java.util.ArrayList;

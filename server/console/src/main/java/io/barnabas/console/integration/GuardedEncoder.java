@@ -1,7 +1,7 @@
 package io.barnabas.console.integration;
 
 import io.barnabas.common.SchemaEncoder;
-import io.barnabas.storage.validation.SchemaId;
+import io.barnabas.common.record.SchemaId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

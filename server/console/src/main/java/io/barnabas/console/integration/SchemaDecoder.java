@@ -4,20 +4,20 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.barnabas.common.FieldNames;
 import io.barnabas.common.SchemaEncoder;
 import io.barnabas.common.Time;
+import io.barnabas.common.record.SchemaId;
+import io.barnabas.common.search.Schemas;
 import io.barnabas.console.access.User;
 import io.barnabas.server.config.KafkaConfig;
-import io.barnabas.storage.validation.SchemaId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Converts keys and values with a schema into JSON. Thread-safe. */
-public final class SchemaDecoder {
+/** Decodes keys and values with the schema registry of the broker. Thread-safe. */
+public final class SchemaDecoder implements Schemas {
     /** For a broker without a schema registry. */
     public static final SchemaDecoder NONE = new SchemaDecoder(null, Time.SYSTEM);
 
@@ -33,18 +33,6 @@ public final class SchemaDecoder {
 
     /** Null if all schemas are decoded. */
     private final SchemaOwners owners;
-
-    /**
-     * A decoded key or value.
-     *
-     * @param json null if there is a problem
-     * @param problem null if there is none
-     */
-    public record Decoded(SchemaId schemaId, String json, String problem, FieldNames names) {
-        public Decoded(SchemaId schemaId, String json, String problem) {
-            this(schemaId, json, problem, FieldNames.NONE);
-        }
-    }
 
     /**
      * @param converter returns JSON for a subject and data. It throws {@link UncheckedIOException} if the
@@ -105,19 +93,14 @@ public final class SchemaDecoder {
         return converter != null;
     }
 
-    /** Whether the registry has just failed to answer. Nothing is decoded meanwhile. */
+    @Override
     public boolean isRegistryDown() {
         return time.milliseconds() < silentUntilMs.get();
     }
 
-    /**
-     * Returns null if the data has no schema.
-     *
-     * @param subject that of the key or value, which selects the context in which the registry looks for an id
-     * @param header the record header that names the schema in place of the data's first bytes; empty if there is none
-     */
+    @Override
     public Decoded decode(String subject, byte[] header, byte[] data) {
-        SchemaId id = SchemaId.read(ByteBuffer.wrap(header.length == 0 ? data : header));
+        SchemaId id = Schemas.idOf(header, data);
         if (converter == null || id == null) {
             return null;
         }
@@ -128,16 +111,7 @@ public final class SchemaDecoder {
             if (owners != null && owners.isForeign(id, subject)) {
                 return new Decoded(id, null, SchemaOwners.FOREIGN);
             }
-            byte[] bytes = ByteBuffer.allocate(header.length + data.length)
-                    .put(header)
-                    .put(data)
-                    .array();
-            String json = converter.apply(subject, bytes);
-            return new Decoded(
-                    id,
-                    json,
-                    null,
-                    converter instanceof FieldNames.Source source ? source.namesOf(subject, bytes) : FieldNames.NONE);
+            return Schemas.convert(converter, subject, header, data);
         } catch (JsonSource.RefusedException e) {
             return new Decoded(id, null, e.getMessage());
         } catch (IOException | UncheckedIOException e) {
@@ -145,10 +119,6 @@ public final class SchemaDecoder {
             return new Decoded(id, null, owners == null ? e.getMessage() : SILENT);
         } catch (RuntimeException e) {
             return new Decoded(id, null, e.getMessage());
-        } catch (StackOverflowError e) {
-            // The parsers of Avro and Protobuf also recurse along the names of types, which no limit of brackets
-            // covers.
-            return new Decoded(id, null, "the schema is nested too deeply");
         }
     }
 

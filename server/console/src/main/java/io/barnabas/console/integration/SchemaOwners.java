@@ -2,8 +2,8 @@ package io.barnabas.console.integration;
 
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.record.SchemaId;
 import io.barnabas.console.access.User;
-import io.barnabas.storage.validation.SchemaId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.barnabas.console.messages;
 
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.search.Message;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

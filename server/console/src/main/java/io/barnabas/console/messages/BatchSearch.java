@@ -12,8 +12,11 @@ import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
-import io.barnabas.console.messages.Message.Field;
-import io.barnabas.console.messages.Message.MessageHeader;
+import io.barnabas.common.search.CommitState;
+import io.barnabas.common.search.Filter;
+import io.barnabas.common.search.Message;
+import io.barnabas.common.search.Message.Field;
+import io.barnabas.common.search.Message.MessageHeader;
 import io.barnabas.console.page.Format;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,7 +86,7 @@ final class BatchSearch {
                     }
                     next = reader.offset() + 1;
                     if (reader.offset() >= from && reader.offset() < to) {
-                        Outcome outcome = filter.test(partition, reader);
+                        Outcome outcome = test(partition, reader);
                         if (state != CommitState.ABORTED || filter.includesUncommitted()) {
                             tally.add(outcome);
                             if (outcome == Outcome.MATCH && !found.test(message(partition, state, reader))) {
@@ -99,6 +102,18 @@ final class BatchSearch {
         } catch (CorruptRecordException | InvalidRecordException | BatchTooLargeException e) {
             return next >= to || found.test(unreadable(partition, batch, next, e));
         }
+    }
+
+    private Outcome test(int partition, BatchReader reader) {
+        return filter.isEmpty()
+                ? Outcome.MATCH
+                : filter.test(
+                        partition,
+                        reader.offset(),
+                        reader.timestamp(),
+                        reader.key(),
+                        reader.value(),
+                        reader::anyHeader);
     }
 
     /** The offset at which the last search has ended. */
@@ -129,11 +144,8 @@ final class BatchSearch {
         return new Message(partition, reader.offset(), reader.timestamp(), key, value, headers, note, isWhole, state);
     }
 
-    /** Whether the header is exactly as stored. Brokers accept names that are not UTF-8, and decoding has replaced such bytes. */
     private static boolean isWhole(MessageHeader header) {
-        return !header.value().isCut()
-                && header.name().length() <= MAX_HEADER_NAME
-                && header.name().indexOf('\uFFFD') < 0;
+        return !header.value().isCut() && header.name().length() <= MAX_HEADER_NAME && header.hasExactName();
     }
 
     private List<MessageHeader> firstHeaders(BatchReader reader) {

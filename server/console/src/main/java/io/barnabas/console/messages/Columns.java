@@ -2,8 +2,10 @@ package io.barnabas.console.messages;
 
 import io.barnabas.common.FieldNames;
 import io.barnabas.common.Json;
-import io.barnabas.console.messages.Message.Field;
-import io.barnabas.console.messages.Message.MessageHeader;
+import io.barnabas.common.search.DecodedField;
+import io.barnabas.common.search.JsonFields;
+import io.barnabas.common.search.Message.Field;
+import io.barnabas.common.search.Message.MessageHeader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;

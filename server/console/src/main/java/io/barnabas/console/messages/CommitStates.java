@@ -8,6 +8,7 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.search.CommitState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,11 @@
 package io.barnabas.console.messages;
 
 import io.barnabas.common.Json;
+import io.barnabas.common.search.CommitState;
+import io.barnabas.common.search.DecodedField;
+import io.barnabas.common.search.JsonLines;
+import io.barnabas.common.search.Message;
+import io.barnabas.common.search.MessageDecoder;
 import io.barnabas.console.page.Format;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.Failures;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.search.Message;
+import io.barnabas.common.search.MessageDecoder;
 import io.barnabas.console.access.User;
 import io.barnabas.console.page.Format;
 import io.barnabas.http.Body;

@@ -1,5 +1,6 @@
 package io.barnabas.console.messages;
 
+import io.barnabas.common.search.Message;
 import java.util.Map;
 
 /** The type of a downloaded file. Its methods return whole lines with their ends. */

@@ -1,5 +1,6 @@
 package io.barnabas.console.messages;
 
+import io.barnabas.common.search.JsonFields;
 import io.barnabas.console.page.JsonText;
 import java.util.Optional;
 

@@ -1,5 +1,7 @@
 package io.barnabas.console.messages;
 
+import io.barnabas.common.search.Filter;
+
 /**
  * The offsets of a partition at one moment.
  *

@@ -1,6 +1,8 @@
 package io.barnabas.console.messages;
 
-import io.barnabas.console.messages.Message.Field;
+import io.barnabas.common.search.DecodedField;
+import io.barnabas.common.search.JsonFields;
+import io.barnabas.common.search.Message.Field;
 import io.barnabas.console.page.Format;
 import io.barnabas.console.page.JsonText;
 import java.util.HexFormat;

@@ -2,6 +2,7 @@ package io.barnabas.console.messages;
 
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
+import io.barnabas.common.search.Message;
 
 /** Searches a partition from an offset to its end. */
 final class ForwardScan extends PartitionScan {

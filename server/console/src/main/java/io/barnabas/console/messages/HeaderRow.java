@@ -2,7 +2,8 @@ package io.barnabas.console.messages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.console.messages.Message.Field;
+import io.barnabas.common.search.DecodedField;
+import io.barnabas.common.search.Message.Field;
 import java.math.BigInteger;
 
 /**

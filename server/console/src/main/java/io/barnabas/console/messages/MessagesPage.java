@@ -4,6 +4,10 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.ResourceType;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.search.CommitState;
+import io.barnabas.common.search.DecodedField;
+import io.barnabas.common.search.Filter;
+import io.barnabas.common.search.Message;
 import io.barnabas.console.access.User;
 import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.page.Format;
@@ -514,8 +518,8 @@ public final class MessagesPage implements Page {
         DownloadFormat format =
                 switch (request.parameter(DOWNLOAD)) {
                     case CSV -> new Csv(filter.decoder(), form.columns(), form.uncommitted());
-                    case JSON_LINES -> new JsonLines(filter.decoder());
-                    default -> new JsonLines(null);
+                    case JSON_LINES -> new JsonDownload(filter.decoder());
+                    default -> new JsonDownload(null);
                 };
         if (!downloads.tryAcquire()) {
             return Response.text(

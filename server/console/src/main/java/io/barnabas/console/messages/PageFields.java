@@ -1,6 +1,9 @@
 package io.barnabas.console.messages;
 
-import io.barnabas.console.messages.Message.Field;
+import io.barnabas.common.search.DecodedField;
+import io.barnabas.common.search.Message;
+import io.barnabas.common.search.Message.Field;
+import io.barnabas.common.search.MessageDecoder;
 import io.barnabas.console.page.Format;
 
 /**

@@ -1,6 +1,7 @@
 package io.barnabas.console.messages;
 
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.search.Message;
 
 /** Searches one partition, forwards or backwards, one fetched part after the other. */
 abstract class PartitionScan {

@@ -1,8 +1,13 @@
 package io.barnabas.console.messages;
 
+import io.barnabas.common.search.FieldFormat;
+import io.barnabas.common.search.Filter;
+import io.barnabas.common.search.JsonFields;
+import io.barnabas.common.search.MessageDecoder;
 import io.barnabas.console.integration.SchemaDecoder;
 import io.barnabas.console.integration.SchemaLibraries;
 import io.barnabas.console.page.Address;
+import io.barnabas.feature.search.CoordinatorJson;
 import io.barnabas.http.Request;
 import java.text.ParseException;
 import java.util.LinkedHashMap;
@@ -81,8 +86,13 @@ public record SearchForm(
      * @throws IllegalArgumentException with a sentence for the user if another field is wrong
      */
     public Filter toFilter(SchemaDecoder schemas) throws ParseException {
-        MessageDecoder decoder =
-                new MessageDecoder(topic, FieldFormat.of(keyFormat), FieldFormat.of(valueFormat), schemas);
+        FieldFormat keys = FieldFormat.of(keyFormat);
+        FieldFormat values = FieldFormat.of(valueFormat);
+        if (!schemas.hasRegistry() && (keys == FieldFormat.REGISTRY || values == FieldFormat.REGISTRY)) {
+            throw new IllegalArgumentException(
+                    "This broker has no schema registry. Set confluent.schema.registry.url.");
+        }
+        MessageDecoder decoder = new MessageDecoder(topic, keys, values, schemas, CoordinatorJson.of(topic));
         return new Filter(key, text, filter.isEmpty() ? null : SchemaLibraries.filter(filter), decoder, uncommitted);
     }
 

@@ -1,6 +1,8 @@
 package io.barnabas.console.messages;
 
 import io.barnabas.common.FieldFilter.Outcome;
+import io.barnabas.common.search.Filter;
+import io.barnabas.common.search.Message;
 import io.barnabas.console.page.Format;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,20 +90,6 @@ final class Tally {
 
     /** Says how many messages the filter has no result for, with one phrase for each reason. */
     List<String> skipped() {
-        List<String> phrases = new ArrayList<>();
-        for (Outcome outcome : Outcome.values()) {
-            String reason =
-                    switch (outcome) {
-                        case MATCH, NO_MATCH -> null;
-                        case MISSING_FIELD -> " without the field";
-                        case UNDECODABLE -> " that cannot be decoded";
-                        case UNFIT_VALUE -> " with a type or value that the filter cannot use";
-                        case OVER_LIMIT -> " over the limits of a filter";
-                    };
-            if (reason != null && counts[outcome.ordinal()] > 0) {
-                phrases.add(Format.count(counts[outcome.ordinal()]) + reason);
-            }
-        }
-        return phrases;
+        return Filter.skipped(counts);
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.console.messages;
 
+import io.barnabas.common.search.Message;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

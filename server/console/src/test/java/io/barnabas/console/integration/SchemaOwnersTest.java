@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.barnabas.common.ManualTime;
+import io.barnabas.common.search.Schemas.Decoded;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.access.User;
-import io.barnabas.console.integration.SchemaDecoder.Decoded;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.barnabas.common.Time;
 import io.barnabas.common.record.MemoryRecords;
+import io.barnabas.common.search.CommitState;
+import io.barnabas.common.search.Filter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,8 @@ package io.barnabas.console.messages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.barnabas.common.FieldNames;
-import io.barnabas.console.messages.Message.Field;
+import io.barnabas.common.search.DecodedField;
+import io.barnabas.common.search.Message.Field;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.console.messages.Message.Field;
+import io.barnabas.common.search.Message.Field;
 import io.barnabas.console.page.JsonText;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;

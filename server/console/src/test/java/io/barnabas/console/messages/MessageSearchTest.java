@@ -13,6 +13,8 @@ import io.barnabas.common.record.EndTransactionMarker;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
+import io.barnabas.common.search.Filter;
+import io.barnabas.common.search.Message;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.messages.MessageSearch.Query;
 import io.barnabas.console.messages.MessageSearch.Result;

@@ -14,6 +14,7 @@ import io.barnabas.common.record.Compression;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
+import io.barnabas.common.search.Message;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.integration.SchemaDecoder;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.record.ControlRecordType;
+import io.barnabas.common.search.CommitState;
+import io.barnabas.common.search.Filter;
 import io.barnabas.console.access.FakeUser;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.integration.SchemaDecoder;

@@ -8,6 +8,7 @@ import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordCursor;
+import io.barnabas.common.record.SchemaId;
 import io.barnabas.common.record.UpConverter;
 import io.barnabas.common.record.compression.BufferSupplier;
 import io.barnabas.storage.validation.SchemaIds.Result;

@@ -1,5 +1,6 @@
 package io.barnabas.storage.validation;
 
+import io.barnabas.common.record.SchemaId;
 import java.util.concurrent.CompletableFuture;
 
 /** Looks up which schema ids exist in a schema registry. Thread-safe. */

@@ -12,6 +12,7 @@ import io.barnabas.common.record.CompressionType;
 import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.RecordBatchBuilder;
+import io.barnabas.common.record.SchemaId;
 import io.barnabas.common.record.compression.BufferSupplier;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

@@ -1,12 +1,17 @@
-package io.barnabas.console.messages;
+package io.barnabas.feature.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.console.integration.SchemaDecoder;
-import io.barnabas.console.messages.Message.Field;
+import io.barnabas.common.search.CommitState;
+import io.barnabas.common.search.DecodedField;
+import io.barnabas.common.search.FieldFormat;
+import io.barnabas.common.search.Message;
+import io.barnabas.common.search.Message.Field;
+import io.barnabas.common.search.MessageDecoder;
+import io.barnabas.common.search.Schemas;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.feature.group.rules.common.GroupRecords;
 import io.barnabas.server.coordinator.runtime.RecordSerde;
@@ -28,8 +33,8 @@ class CoordinatorJsonTest {
     void shouldDecodeACommittedOffset() {
         Field key = hex("0001 000167 000174 00000002");
         Field value = hex("0003 000000000000002a 00000005 0000 0000000000000009");
-        MessageDecoder decoder =
-                new MessageDecoder(OFFSETS, FieldFormat.AUTOMATIC, FieldFormat.AUTOMATIC, SchemaDecoder.NONE);
+        MessageDecoder decoder = new MessageDecoder(
+                OFFSETS, FieldFormat.AUTOMATIC, FieldFormat.AUTOMATIC, Schemas.NONE, CoordinatorJson.of(OFFSETS));
         Message message = new Message(0, 0, 0, key, value, List.of(), "", true, CommitState.COMMITTED);
 
         assertEquals(
@@ -42,7 +47,8 @@ class CoordinatorJsonTest {
     void shouldNameTheStateOfATransaction() {
         Field value = hex("0000 0000000000000007 0001 0000ea60 01 00000001 000174 00000001 00000003" + "00".repeat(16));
 
-        String json = CoordinatorJson.decode("__transaction_state", hex("0000 000178"), value)
+        String json = CoordinatorJson.of("__transaction_state")
+                .apply(hex("0000 000178"), value)
                 .json();
 
         assertTrue(
@@ -61,13 +67,14 @@ class CoordinatorJsonTest {
             }
             var record = new CoordinatorRecord(GroupRecords.newKey(type), type, GroupRecords.newValue(type), (short) 0);
             Field key = field(serde.writeKey(record));
-            assertNotNull(CoordinatorJson.decode(OFFSETS, key, null).json());
-            assertNotNull(CoordinatorJson.decode(OFFSETS, key, field(serde.writeValue(record)))
+            assertNotNull(CoordinatorJson.of(OFFSETS).apply(key, null).json());
+            assertNotNull(CoordinatorJson.of(OFFSETS)
+                    .apply(key, field(serde.writeValue(record)))
                     .json());
             for (int i = 0; i < 200; i++) {
                 Field value = field(serde.writeValue(record));
                 value.bytes()[random.nextInt(value.size())] = (byte) random.nextInt();
-                DecodedField decoded = CoordinatorJson.decode(OFFSETS, key, value);
+                DecodedField decoded = CoordinatorJson.of(OFFSETS).apply(key, value);
                 assertEquals(decoded.isKnown(), decoded.note().isEmpty());
             }
         }
@@ -76,7 +83,7 @@ class CoordinatorJsonTest {
     @ParameterizedTest
     @CsvSource({"'', 0000", "7fff, 0000", "0002 000167, 0000 0000 00000000 ffff ffff 7fffffff"})
     void shouldLeaveGarbageUndecoded(String key, String value) {
-        assertFalse(CoordinatorJson.decode(OFFSETS, hex(key), hex(value)).isKnown());
+        assertFalse(CoordinatorJson.of(OFFSETS).apply(hex(key), hex(value)).isKnown());
     }
 
     private static Field field(ByteBuffer buffer) {

@@ -1,4 +1,4 @@
-package io.barnabas.console.messages;
+package io.barnabas.common.search;
 
 /** Whether a consumer with {@code read_committed} gets a message, and why not. */
 public enum CommitState {

@@ -1,28 +1,45 @@
-package io.barnabas.console.messages;
+package io.barnabas.common.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.FieldFilter;
 import io.barnabas.common.FieldFilter.Content;
-import io.barnabas.common.record.BatchReader;
-import io.barnabas.console.messages.Message.Field;
-import io.barnabas.storage.validation.SchemaId;
+import io.barnabas.common.record.Header;
+import io.barnabas.common.record.SchemaId;
+import io.barnabas.common.search.Message.Field;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
-/** The current record of a reader, for a filter. Its key and its value are decoded once, at their first use. */
+/** A record as a filter sees it. Its key and its value are decoded once, at their first use. */
 final class RecordFields implements FieldFilter.Fields {
     private static final int MAX_HEADERS = 10_000;
 
+    final byte[] storedKey;
+    final byte[] storedValue;
+    final Predicate<Predicate<Header>> anyHeader;
+
     private final int partition;
-    private final BatchReader reader;
+    private final long offset;
+    private final long timestampMs;
     private final MessageDecoder decoder;
     private DecodedField key;
     private DecodedField value;
 
-    RecordFields(int partition, BatchReader reader, MessageDecoder decoder) {
+    RecordFields(
+            int partition,
+            long offset,
+            long timestampMs,
+            byte[] storedKey,
+            byte[] storedValue,
+            Predicate<Predicate<Header>> anyHeader,
+            MessageDecoder decoder) {
         this.partition = partition;
-        this.reader = reader;
+        this.offset = offset;
+        this.timestampMs = timestampMs;
+        this.storedKey = storedKey;
+        this.storedValue = storedValue;
+        this.anyHeader = anyHeader;
         this.decoder = decoder;
     }
 
@@ -43,18 +60,17 @@ final class RecordFields implements FieldFilter.Fields {
 
     DecodedField decodeKey() {
         if (key == null) {
-            key = decoder.key(
-                    Field.of(reader.key()).cut(Message.MAX_WHOLE_FIELD_BYTES), lastHeader(SchemaId.KEY_HEADER));
+            key = decoder.key(Field.of(storedKey).cut(Message.MAX_WHOLE_FIELD_BYTES), lastHeader(SchemaId.KEY_HEADER));
         }
         return key;
     }
 
     DecodedField decodeValue() {
         if (value == null) {
-            value = reader.valueSize() > Message.MAX_WHOLE_FIELD_BYTES
-                    ? DecodedField.undecoded(new Field(new byte[0], reader.valueSize()), "")
+            value = storedValue != null && storedValue.length > Message.MAX_WHOLE_FIELD_BYTES
+                    ? DecodedField.undecoded(new Field(new byte[0], storedValue.length), "")
                     : decoder.value(
-                            () -> Field.of(reader.key()), Field.of(reader.value()), lastHeader(SchemaId.VALUE_HEADER));
+                            () -> Field.of(storedKey), Field.of(storedValue), lastHeader(SchemaId.VALUE_HEADER));
         }
         return value;
     }
@@ -65,7 +81,7 @@ final class RecordFields implements FieldFilter.Fields {
 
     private byte[] lastHeader(String name) {
         byte[][] last = {null};
-        reader.anyHeader(header -> {
+        anyHeader.test(header -> {
             if (header.key().equals(name)) {
                 last[0] = header.value();
             }
@@ -76,24 +92,22 @@ final class RecordFields implements FieldFilter.Fields {
 
     @Override
     public Map<String, String> headers() {
-        if (reader.headerCount() > MAX_HEADERS) {
-            return null;
-        }
         Map<String, String> headers = new LinkedHashMap<>();
-        reader.anyHeader(header -> {
+        int[] count = {0};
+        boolean hasTooMany = anyHeader.test(header -> {
             headers.put(header.key(), header.value() == null ? null : new String(header.value(), UTF_8));
-            return false;
+            return ++count[0] > MAX_HEADERS;
         });
-        return headers;
+        return hasTooMany ? null : headers;
     }
 
     @Override
     public long offset() {
-        return reader.offset();
+        return offset;
     }
 
     @Override
     public long timestampMs() {
-        return reader.timestamp();
+        return timestampMs;
     }
 }

@@ -1,12 +1,11 @@
-package io.barnabas.console.messages;
+package io.barnabas.common.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.console.integration.SchemaDecoder;
-import io.barnabas.console.integration.SchemaDecoder.Decoded;
-import io.barnabas.console.messages.Message.Field;
-import io.barnabas.console.page.Format;
-import io.barnabas.storage.validation.SchemaId;
+import io.barnabas.common.Quantities;
+import io.barnabas.common.record.SchemaId;
+import io.barnabas.common.search.Message.Field;
+import io.barnabas.common.search.Schemas.Decoded;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.UUID;
@@ -100,9 +99,14 @@ public enum FieldFormat {
                 case HEX -> HexFormat.of().parseHex(text.replaceAll("\\s", ""));
             };
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "\"" + Format.cut(text, PROBLEM_LENGTH) + "\" does not fit the format " + title + ".", e);
+            throw new IllegalArgumentException("\"" + shortened(text) + "\" does not fit the format " + title + ".", e);
         }
+    }
+
+    private static String shortened(String text) {
+        return text.codePointCount(0, text.length()) <= PROBLEM_LENGTH
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, PROBLEM_LENGTH)) + "...";
     }
 
     private static void require(boolean fits) {
@@ -118,13 +122,13 @@ public enum FieldFormat {
 
     /**
      * @param schemaHeader the record header that names the field's schema; empty if there is none
-     * @param schemas decodes a header and data as {@link SchemaDecoder} does
+     * @param schemas decodes a header and data as {@link Schemas} does
      */
-    DecodedField decode(Field field, byte[] schemaHeader, BiFunction<byte[], byte[], Decoded> schemas) {
+    public DecodedField decode(Field field, byte[] schemaHeader, BiFunction<byte[], byte[], Decoded> schemas) {
         if (field.size() < 0) {
             return DecodedField.undecoded(field, "");
         } else if (sizeBytes > 0 && field.size() != sizeBytes) {
-            return DecodedField.undecoded(field, Format.bytes(field.size()) + ", the wrong size for " + title);
+            return DecodedField.undecoded(field, Quantities.bytes(field.size()) + ", the wrong size for " + title);
         }
         ByteBuffer in = ByteBuffer.wrap(field.bytes());
         return switch (this) {
@@ -168,7 +172,7 @@ public enum FieldFormat {
                     field,
                     (isGuess && field.size() == Long.BYTES ? "perhaps a Long, or schema " : "schema ")
                             + decoded.schemaId() + ": "
-                            + Format.cut(String.valueOf(decoded.problem()), PROBLEM_LENGTH));
+                            + shortened(String.valueOf(decoded.problem())));
         } else if (this == REGISTRY) {
             return DecodedField.undecoded(field, field.isCut() ? "" : "no schema");
         }

@@ -1,4 +1,4 @@
-package io.barnabas.console.messages;
+package io.barnabas.common.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

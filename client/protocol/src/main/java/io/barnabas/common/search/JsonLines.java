@@ -1,35 +1,26 @@
-package io.barnabas.console.messages;
+package io.barnabas.common.search;
 
 import io.barnabas.common.Json;
-import io.barnabas.console.messages.Message.Field;
+import io.barnabas.common.search.Message.Field;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Writes one JSON object for each message of a download.
- *
- * @param decoder null for the exact bytes, as text or in Base64
- */
-record JsonLines(MessageDecoder decoder) implements DownloadFormat {
-    @Override
-    public String contentType() {
-        return "application/x-ndjson";
-    }
+/** Writes a message in the format "JSON Lines" or "Exact bytes". */
+public final class JsonLines {
+    private JsonLines() {}
 
-    @Override
-    public String fileEnding() {
-        return decoder == null ? ".jsonl" : ".decoded.jsonl";
-    }
-
-    @Override
-    public String header() {
-        return "";
-    }
-
-    @Override
-    public String message(Message message) {
+    /**
+     * Returns one JSON object and the end of its line.
+     *
+     * @param topic null to leave it out, if all lines have the same
+     * @param decoder null for the exact bytes, as text or in Base64
+     */
+    public static String line(String topic, Message message, MessageDecoder decoder) {
         Map<String, Object> line = new LinkedHashMap<>();
+        if (topic != null) {
+            line.put("topic", topic);
+        }
         line.put("partition", message.partition());
         line.put("offset", message.offset());
         line.put("timestamp", message.timestamp());
@@ -75,22 +66,10 @@ record JsonLines(MessageDecoder decoder) implements DownloadFormat {
         return object;
     }
 
-    static List<Map<String, Object>> headers(Message message) {
+    /** The objects of the array {@code headers}. */
+    public static List<Map<String, Object>> headers(Message message) {
         return message.headers().stream()
                 .map(header -> put(new LinkedHashMap<>(Map.of("name", header.name())), "value", header.value()))
                 .toList();
-    }
-
-    @Override
-    public String note(String note) {
-        return Json.text(Map.of("note", note)) + "\n";
-    }
-
-    @Override
-    public String problem(String problem, Map<Integer, Long> nextOffsets) {
-        Map<String, Object> line = new LinkedHashMap<>();
-        line.put("problem", problem);
-        line.put("nextOffsets", nextOffsets);
-        return Json.text(line) + "\n";
     }
 }

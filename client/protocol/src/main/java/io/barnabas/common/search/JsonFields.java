@@ -1,4 +1,4 @@
-package io.barnabas.console.messages;
+package io.barnabas.common.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Finds the fields of JSON. Values stay the text that they are, so no number loses a digit. */
-final class JsonFields {
+public final class JsonFields {
     private static final int MAX_DEPTH = 100;
     private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
     private static final Pattern NEEDLESS_BRACKETS = Pattern.compile("\\[[\"'](" + IDENTIFIER + ")[\"']]");
@@ -30,13 +30,13 @@ final class JsonFields {
 
     private JsonFields() {}
 
-    static boolean beginsLikeObjectOrArray(String text) {
+    public static boolean beginsLikeObjectOrArray(String text) {
         String stripped = text.stripLeading();
         return stripped.startsWith("{") || stripped.startsWith("[");
     }
 
     /** Removes the white space between tokens. Returns null if the text is not JSON. */
-    static String compact(String text) {
+    public static String compact(String text) {
         try (JsonParser parser = PARSERS.createParser(text)) {
             if (parser.nextToken() == null || parser.skipChildren().nextToken() != null) {
                 return null;
@@ -59,7 +59,7 @@ final class JsonFields {
     }
 
     /** A sentence with the place of the first mistake, after a space. It is empty if the text begins with valid JSON. */
-    static String mistake(String text) {
+    public static String mistake(String text) {
         try (JsonParser parser = PARSERS.createParser(text)) {
             parser.nextToken();
             parser.skipChildren();
@@ -90,7 +90,7 @@ final class JsonFields {
     }
 
     /** Returns the content of a JSON string. Other compact JSON stays as it is. */
-    static String unquote(String json) {
+    public static String unquote(String json) {
         return json.startsWith("\"") ? (String) Json.value(json.getBytes(UTF_8), "A field") : json;
     }
 
@@ -99,14 +99,14 @@ final class JsonFields {
     }
 
     /** The path of a member as a filter writes it. It has no comma, because commas separate columns. */
-    static String path(String parent, String name) {
+    public static String path(String parent, String name) {
         return IDENTIFIER.matcher(name).matches()
                 ? parent + "." + name
                 : parent + "[" + quote(name).replace(",", "\\u002c") + "]";
     }
 
     /** Writes a typed path as {@link #path} does: {@code headers["source"]} becomes {@code headers.source}. */
-    static String withDots(String path) {
+    public static String withDots(String path) {
         return NEEDLESS_BRACKETS.matcher(path).replaceAll(".$1");
     }
 
@@ -116,7 +116,8 @@ final class JsonFields {
      * @param isWanted false for the path of a value to skip with all that it contains
      * @param visitor takes the path and the JSON of a value
      */
-    static void visit(String root, String json, Predicate<String> isWanted, BiConsumer<String, CharSequence> visitor) {
+    public static void visit(
+            String root, String json, Predicate<String> isWanted, BiConsumer<String, CharSequence> visitor) {
         try (JsonParser parser = PARSERS.createParser(json.toCharArray())) {
             parser.nextToken();
             visit(parser, root, json, isWanted, visitor);

@@ -1,4 +1,4 @@
-package io.barnabas.console.messages;
+package io.barnabas.common.search;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -28,7 +28,7 @@ public record Message(
         boolean isWhole,
         CommitState state) {
     /** The largest key or value that can be downloaded or sent again. It is twice a topic's default limit for a batch. */
-    static final int MAX_WHOLE_FIELD_BYTES = 2 << 20;
+    public static final int MAX_WHOLE_FIELD_BYTES = 2 << 20;
 
     /**
      * A key or value.
@@ -42,16 +42,19 @@ public record Message(
             return bytes == null ? new Field(new byte[0], -1) : new Field(bytes, bytes.length);
         }
 
-        boolean isCut() {
+        public boolean isCut() {
             return bytes.length < size;
         }
 
-        Field cut(int maxBytes) {
+        public Field cut(int maxBytes) {
             return bytes.length > maxBytes ? new Field(Arrays.copyOf(bytes, maxBytes), size) : this;
         }
 
         /** Returns null if it is not text. */
-        String text() {
+        public String text() {
+            if (isPrintableAscii()) {
+                return new String(bytes, StandardCharsets.ISO_8859_1);
+            }
             CharBuffer text = CharBuffer.allocate(bytes.length);
             CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
             // The last character of a cut text may be incomplete.
@@ -67,10 +70,25 @@ public record Message(
             }
             return text.toString();
         }
+
+        /** Most fields are, and this test is much faster than a decoder. */
+        private boolean isPrintableAscii() {
+            for (byte each : bytes) {
+                if (each < ' ' || each > '~') {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
     /** A header with its name. */
-    public record MessageHeader(String name, Field value) {}
+    public record MessageHeader(String name, Field value) {
+        /** Whether the name is as stored. Brokers accept names that are not UTF-8, and decoding has replaced such bytes. */
+        public boolean hasExactName() {
+            return name.indexOf('\uFFFD') < 0;
+        }
+    }
 
     /** The value of the last header with this name; empty if there is none. */
     byte[] lastHeader(String name) {

@@ -1,13 +1,18 @@
-package io.barnabas.console.messages;
+package io.barnabas.common.search;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.common.FieldFilter;
 import io.barnabas.common.FieldFilter.Outcome;
-import io.barnabas.common.record.BatchReader;
+import io.barnabas.common.Quantities;
+import io.barnabas.common.record.Header;
+import io.barnabas.common.search.Message.Field;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Selects records by their content. Not thread-safe. */
 public final class Filter {
@@ -45,7 +50,7 @@ public final class Filter {
     }
 
     /** @param fields an expression that must also be true; null if there is none */
-    Filter(String key, String text, FieldFilter fields, MessageDecoder decoder, boolean includesUncommitted) {
+    public Filter(String key, String text, FieldFilter fields, MessageDecoder decoder, boolean includesUncommitted) {
         this.includesUncommitted = includesUncommitted;
         this.fields = fields;
         this.decoder = decoder;
@@ -73,26 +78,49 @@ public final class Filter {
     }
 
     /** Whether it also selects the records that consumers with {@code read_committed} do not get. */
-    boolean includesUncommitted() {
+    public boolean includesUncommitted() {
         return includesUncommitted;
     }
 
-    MessageDecoder decoder() {
+    public MessageDecoder decoder() {
         return decoder;
     }
 
-    Outcome test(int partition, BatchReader record) {
-        if (key != null && (record.keySize() != key.length || !Arrays.equals(record.key(), key))) {
-            return Outcome.NO_MATCH;
+    /**
+     * Tests a record.
+     *
+     * @param storedKey null for none, like the value
+     * @param anyHeader tells whether a header of the record passes a test. It tests the headers in their order
+     */
+    public Outcome test(
+            int partition,
+            long offset,
+            long timestampMs,
+            byte[] storedKey,
+            byte[] value,
+            Predicate<Predicate<Header>> anyHeader) {
+        RecordFields decoded = new RecordFields(partition, offset, timestampMs, storedKey, value, anyHeader, decoder);
+        if (key != null && !Arrays.equals(storedKey, key)) {
+            if (decoder.keyFormat() != FieldFormat.AUTOMATIC
+                    || Field.of(storedKey).text() != null) {
+                return Outcome.NO_MATCH;
+            }
+            // A binary key, such as one in Avro or a Long, can be the wanted one although its bytes differ from the
+            // text.
+            DecodedField found = decoded.decodeKey();
+            if (!found.isKnown()) {
+                return Outcome.UNDECODABLE;
+            } else if (!Arrays.equals(found.plain().getBytes(UTF_8), key)) {
+                return Outcome.NO_MATCH;
+            }
         }
-        RecordFields decoded = new RecordFields(partition, record, decoder);
         if (keyJson != null) {
             DecodedField found = decoded.decodeKey();
             if (!keyJson.equals(found.json())) {
                 return found.isKnown() ? Outcome.NO_MATCH : Outcome.UNDECODABLE;
             }
         }
-        Outcome ofText = findText(record, decoded);
+        Outcome ofText = findText(decoded);
         if (fields == null || ofText == Outcome.NO_MATCH) {
             return ofText;
         }
@@ -100,11 +128,11 @@ public final class Filter {
         return ofFields == Outcome.MATCH ? ofText : ofFields;
     }
 
-    private Outcome findText(BatchReader record, RecordFields decoded) {
+    private Outcome findText(RecordFields decoded) {
         if (text.isEmpty()
-                || contains(record.value())
-                || contains(record.key())
-                || headersContain(record)
+                || contains(decoded.storedValue)
+                || contains(decoded.storedKey)
+                || decoded.anyHeader.test(header -> contains(header.key().getBytes(UTF_8)) || contains(header.value()))
                 || decoded.decodeValue().contains(text)
                 || decoded.decodeKey().contains(text)) {
             return Outcome.MATCH;
@@ -118,7 +146,26 @@ public final class Filter {
         return field != null && asLatin1(field).contains(textBytes);
     }
 
-    private boolean headersContain(BatchReader record) {
-        return record.anyHeader(header -> contains(header.key().getBytes(UTF_8)) || contains(header.value()));
+    /**
+     * Says how many records a filter has no result for, with one phrase for each reason.
+     *
+     * @param counts the number of records for the ordinal of each outcome
+     */
+    public static List<String> skipped(long[] counts) {
+        List<String> phrases = new ArrayList<>();
+        for (Outcome outcome : Outcome.values()) {
+            String reason =
+                    switch (outcome) {
+                        case MATCH, NO_MATCH -> null;
+                        case MISSING_FIELD -> " without the field";
+                        case UNDECODABLE -> " that cannot be decoded";
+                        case UNFIT_VALUE -> " with a type or value that the filter cannot use";
+                        case OVER_LIMIT -> " over the limits of a filter";
+                    };
+            if (reason != null && counts[outcome.ordinal()] > 0) {
+                phrases.add(Quantities.count(counts[outcome.ordinal()]) + reason);
+            }
+        }
+        return phrases;
     }
 }

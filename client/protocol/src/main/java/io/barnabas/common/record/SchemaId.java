@@ -1,4 +1,4 @@
-package io.barnabas.storage.validation;
+package io.barnabas.common.record;
 
 import java.nio.ByteBuffer;
 import java.util.UUID;

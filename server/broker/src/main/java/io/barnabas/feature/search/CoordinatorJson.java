@@ -1,11 +1,13 @@
-package io.barnabas.console.messages;
+package io.barnabas.feature.search;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Json;
+import io.barnabas.common.Quantities;
 import io.barnabas.common.message.TransactionLogValue;
 import io.barnabas.common.protocol.SchemaException;
-import io.barnabas.console.messages.Message.Field;
-import io.barnabas.console.page.Format;
+import io.barnabas.common.search.DecodedField;
+import io.barnabas.common.search.Message.Field;
+import io.barnabas.common.search.MessageDecoder;
 import io.barnabas.coordinator.common.CoordinatorRecord;
 import io.barnabas.feature.group.rules.common.GroupRecords;
 import io.barnabas.feature.transaction.rules.TransactionRecords;
@@ -15,9 +17,10 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** Converts a key or value of the coordinators' topics to JSON, with the field names of Kafka's specifications. */
-final class CoordinatorJson {
+public final class CoordinatorJson {
     /** A value can take one byte in a record, and a hundred in the heap. */
     private static final int MAX_VALUES = 100_000;
 
@@ -30,12 +33,13 @@ final class CoordinatorJson {
 
     private CoordinatorJson() {}
 
-    static boolean decodes(String topic) {
-        return SERDES.containsKey(topic);
+    /** The decoder of a topic for a {@link MessageDecoder}; null if the topic is not a coordinator's. */
+    public static BiFunction<Field, Field, DecodedField> of(String topic) {
+        return SERDES.containsKey(topic) ? (key, value) -> decode(topic, key, value) : null;
     }
 
     /** @param value null to decode the key. A value needs its key, which has the type of the record */
-    static DecodedField decode(String topic, Field key, Field value) {
+    private static DecodedField decode(String topic, Field key, Field value) {
         Field field = value == null ? key : value;
         if (field.size() < 0 || field.isCut()) {
             return DecodedField.undecoded(field, "");
@@ -80,7 +84,7 @@ final class CoordinatorJson {
 
     private Object convert(Object value) {
         if (++values > MAX_VALUES) {
-            throw new SchemaException("more than " + Format.count(MAX_VALUES, "value"));
+            throw new SchemaException("more than " + Quantities.count(MAX_VALUES, "value"));
         } else if (value instanceof List<?> list) {
             return list.stream().map(this::convert).toList();
         }

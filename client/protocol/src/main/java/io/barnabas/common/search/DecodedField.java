@@ -1,7 +1,7 @@
-package io.barnabas.console.messages;
+package io.barnabas.common.search;
 
 import io.barnabas.common.FieldNames;
-import io.barnabas.console.messages.Message.Field;
+import io.barnabas.common.search.Message.Field;
 
 /**
  * A key or value after decoding. Pages, filters, columns and downloads all begin with it.
@@ -10,21 +10,21 @@ import io.barnabas.console.messages.Message.Field;
  * @param isJson whether to parse the text. If that fails, it is a string
  * @param note its schema, or why it cannot be decoded; can be empty
  */
-record DecodedField(Field stored, String text, boolean isJson, String note, FieldNames names) {
-    DecodedField(Field stored, String text, boolean isJson, String note) {
+public record DecodedField(Field stored, String text, boolean isJson, String note, FieldNames names) {
+    public DecodedField(Field stored, String text, boolean isJson, String note) {
         this(stored, text, isJson, note, FieldNames.NONE);
     }
 
-    static DecodedField undecoded(Field stored, String why) {
+    public static DecodedField undecoded(Field stored, String why) {
         return new DecodedField(stored, null, false, why);
     }
 
-    boolean isMissing() {
+    public boolean isMissing() {
         return stored.size() < 0;
     }
 
     /** Whether it is decoded completely, or missing. */
-    boolean isKnown() {
+    public boolean isKnown() {
         return isMissing() || (text != null && !stored.isCut());
     }
 
@@ -34,13 +34,13 @@ record DecodedField(Field stored, String text, boolean isJson, String note, Fiel
     }
 
     /** Returns valid JSON on one line, or null if there is no text. */
-    String json() {
+    public String json() {
         String json = isJson ? JsonFields.compact(text) : null;
         return json != null || text == null ? json : JsonFields.quote(text);
     }
 
     /** The same, but a string has no quotes. */
-    String plain() {
+    public String plain() {
         return isJson ? JsonFields.unquote(json()) : text;
     }
 }

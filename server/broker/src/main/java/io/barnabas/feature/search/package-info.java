@@ -1,0 +1,2 @@
+/** Lets the console and the console consumer search the topics of the coordinators. */
+package io.barnabas.feature.search;
