@@ -6,6 +6,9 @@ import java.io.PrintStream;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Builds a compact JSON object. The fields stay in the order in which they are added. */
@@ -26,6 +29,16 @@ public final class JsonObject extends LinkedHashMap<String, Object> {
     /** Adds an array with the JSON form of each element. */
     public <T> JsonObject withEach(String name, Collection<T> elements, Function<? super T, ?> form) {
         return with(name, elements.stream().map(form).toList());
+    }
+
+    /** Adds an array with the JSON form of each entry. */
+    public <K, V> JsonObject withEach(String name, Map<K, V> entries, BiFunction<? super K, ? super V, ?> form) {
+        return withEach(name, entries.entrySet(), each -> form.apply(each.getKey(), each.getValue()));
+    }
+
+    /** Turns a state such as "being encrypted" into BEING_ENCRYPTED. */
+    public static String constant(String state) {
+        return state.toUpperCase(Locale.ROOT).replace(' ', '_');
     }
 
     /** Starts an object with the fields {@code topic} and {@code partition}. */
