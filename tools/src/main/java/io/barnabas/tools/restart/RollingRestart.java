@@ -147,8 +147,8 @@ final class RollingRestart {
         if (check != null && report.verdict(check, acceptNeverSafe) == Verdict.NEVER) {
             throw new TerseException(
                     "Broker " + id + " cannot be stopped without an outage." + reasons(report, check),
-                    "add replicas with kafka-reassign-partitions.sh, or lower min.insync.replicas."
-                            + " --accept-never-safe accepts the outage.");
+                    "add replicas with kafka-balance.sh --replication-factor N --topic NAME, or lower"
+                            + " min.insync.replicas. --accept-never-safe accepts the outage.");
         }
     }
 

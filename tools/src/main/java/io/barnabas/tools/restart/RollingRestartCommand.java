@@ -14,7 +14,9 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.diagnosis.RestartReport;
 import io.barnabas.metadata.RollingRestartLease;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
@@ -26,7 +28,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-rolling-restart.sh}: plans, runs, resumes and aborts a {@link RollingRestart}. Every failure gives the exit code 1. */
@@ -107,6 +111,9 @@ public class RollingRestartCommand extends AdminTool {
                     + " restart command.")
     boolean force;
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     RollingRestartCommand(PrintStream out, PrintStream err) {
         super(Syntax.STANDARD, out, err);
     }
@@ -131,14 +138,15 @@ public class RollingRestartCommand extends AdminTool {
     @Override
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
-        try (Admin admin = connect(bootstrapServer, commandConfig, "kafka-rolling-restart")) {
-            return call(ports(admin));
+        try (Admin admin = connect(bootstrapServer, commandConfig, "kafka-rolling-restart");
+                StepwiseResult result = new StepwiseResult(json, out, err, status)) {
+            return call(ports(admin), result);
         }
     }
 
     /** Tests replace the cluster. */
     RollingRestartPorts ports(Admin admin) {
-        return new SystemPorts(admin);
+        return new SystemPorts(admin, json.isOn());
     }
 
     private void checkOptions() {
@@ -160,10 +168,11 @@ public class RollingRestartCommand extends AdminTool {
         }
     }
 
-    private int call(RollingRestartPorts ports) throws InterruptedException {
+    private int call(RollingRestartPorts ports, StepwiseResult result) throws InterruptedException {
         RestartReport report = ports.describe(List.of());
         if (status) {
-            out.println(report.rollingRestartText());
+            result.println(report.rollingRestartText());
+            result.add(fields -> RestartJson.status(fields, report));
             return report.leaseStatus() == RollingRestartLease.Status.NONE ? SUCCESS : PROBLEMS;
         }
         Lease.throwIfHeld(report, force);
@@ -175,14 +184,14 @@ public class RollingRestartCommand extends AdminTool {
         }
         RollingRestartLease state = continues ? report.lease() : RollingRestartLease.of("", List.of(), order(report));
         if (!abort) {
-            plan(ports, state.remaining());
-            warnOfMoves(ports);
+            plan(ports, state, result);
+            warnOfMoves(ports, result);
         }
         if (!continues && !execute) {
-            out.println("Nothing was changed. --execute restarts the brokers.");
+            result.println("Nothing was changed. --execute restarts the brokers.");
             return SUCCESS;
         }
-        return carryOut(ports, Lease.take(ports, report, state, force));
+        return carryOut(ports, Lease.take(ports, report, state, force), result);
     }
 
     private List<Integer> order(RestartReport report) {
@@ -200,14 +209,21 @@ public class RollingRestartCommand extends AdminTool {
     }
 
     /** Prints the commands. It refuses a rolling restart that would get stuck, before any broker is touched. */
-    private void plan(RollingRestartPorts ports, List<Integer> ids) throws InterruptedException {
+    private void plan(RollingRestartPorts ports, RollingRestartLease state, StepwiseResult result)
+            throws InterruptedException {
+        List<Integer> ids = state.remaining();
         RestartReport report = ports.describe(ids);
         Map<Integer, String> hosts = ports.hosts();
+        Function<Integer, String> lines =
+                id -> hosts.containsKey(id) ? new RestartCommand(command).of(id, hosts.get(id)) : null;
+        // Before the checks, so that a program sees the partitions that stand in the way.
+        result.add(fields -> RestartJson.progress(fields, "REFUSED", state)
+                .withEach("brokers", ids, id -> RestartJson.broker(report, id, lines.apply(id), acceptNeverSafe)));
         Map<String, Integer> byCommand = new HashMap<>();
         StringBuilder plan = new StringBuilder("The brokers are restarted in this order:");
         for (int id : ids) {
             RollingRestart.throwIfNever(report, id, acceptNeverSafe);
-            String line = hosts.containsKey(id) ? new RestartCommand(command).of(id, hosts.get(id)) : null;
+            String line = lines.apply(id);
             Integer same = line == null ? null : byCommand.put(line, id);
             if (same != null) {
                 throw new TerseException(
@@ -220,12 +236,14 @@ public class RollingRestartCommand extends AdminTool {
             StopCheck check = report.check(id).orElse(null);
             plan.append(check == null ? "" : RollingRestart.reasons(report, check));
         }
-        out.println(plan);
+        result.println(plan);
+        result.add(fields -> fields.with("state", "PLANNED"));
     }
 
-    private void warnOfMoves(RollingRestartPorts ports) throws InterruptedException {
+    private void warnOfMoves(RollingRestartPorts ports, StepwiseResult result) throws InterruptedException {
         try {
             Set<TopicPartition> moves = ports.moves();
+            result.add(fields -> fields.with("movingPartitions", moves.size()));
             if (!moves.isEmpty()) {
                 err.println("Warning: a reassignment is moving " + count(moves.size(), "partition")
                         + (moves.size() == 1 ? ": " : ", for example ") + Collections.min(moves)
@@ -237,18 +255,21 @@ public class RollingRestartCommand extends AdminTool {
             // Only the controller knows the moves, and the rolling restart may be meant to repair a controller that
             // hangs.
             err.println("Warning: could not check for running reassignments. " + e.getMessage());
+            result.add(fields -> fields.with("movingPartitions", null));
         }
     }
 
-    private int carryOut(RollingRestartPorts ports, Lease lease) {
-        RollingRestart restart = new RollingRestart(ports, lease, out, TimeUnit.SECONDS.toMillis(timeoutSeconds));
+    private int carryOut(RollingRestartPorts ports, Lease lease, StepwiseResult result) {
+        RollingRestart restart =
+                new RollingRestart(ports, lease, result.text(), TimeUnit.SECONDS.toMillis(timeoutSeconds));
         try {
             if (abort) {
                 restart.abort();
             } else {
                 restart.run(new RestartCommand(command), acceptNeverSafe, TimeUnit.SECONDS.toMillis(pauseSeconds));
             }
-            out.println("The rolling restart " + (abort ? "was aborted" : "has finished") + ". Restarted brokers: "
+            result.add(fields -> RestartJson.progress(fields, abort ? "ABORTED" : "FINISHED", lease.state()));
+            result.println("The rolling restart " + (abort ? "was aborted" : "has finished") + ". Restarted brokers: "
                     + RestartReport.ids(lease.state().done()) + ".");
             return SUCCESS;
         } catch (InterruptedException e) {
@@ -257,6 +278,7 @@ public class RollingRestartCommand extends AdminTool {
             failed(e);
         }
         RollingRestartLease state = lease.state();
+        result.add(fields -> RestartJson.progress(fields, "INTERRUPTED", state));
         if (lease.release()) {
             err.println("The rolling restart has stopped at broker " + state.current()
                     + (state.demoted() ? ", which stays demoted" : "")

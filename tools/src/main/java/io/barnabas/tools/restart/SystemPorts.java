@@ -31,10 +31,13 @@ final class SystemPorts implements RollingRestartPorts {
     private static final long KILL_AFTER_S = 5;
 
     private final Admin admin;
+    private final boolean isOutputReserved;
     private Process process;
 
-    SystemPorts(Admin admin) {
+    /** @param isOutputReserved whether commands must print on standard error only */
+    SystemPorts(Admin admin, boolean isOutputReserved) {
         this.admin = admin;
+        this.isOutputReserved = isOutputReserved;
     }
 
     @Override
@@ -82,8 +85,10 @@ final class SystemPorts implements RollingRestartPorts {
 
     @Override
     public CompletableFuture<Integer> start(String command) {
-        List<String> words =
-                File.separatorChar == '\\' ? List.of("cmd.exe", "/c", command) : List.of("/bin/sh", "-c", command);
+        // The shell redirects the output. A pipe would end with this process, while a broker may still write to it.
+        List<String> words = File.separatorChar == '\\'
+                ? List.of("cmd.exe", "/c", isOutputReserved ? "(" + command + ") 1>&2" : command)
+                : List.of("/bin/sh", "-c", isOutputReserved ? "exec >&2; " + command : command);
         try {
             process = new ProcessBuilder(words).inheritIO().start();
         } catch (IOException e) {

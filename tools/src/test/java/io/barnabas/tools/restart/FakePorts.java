@@ -3,6 +3,7 @@ package io.barnabas.tools.restart;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeRestartsResponseData;
+import io.barnabas.common.message.DescribeRestartsResponseData.AffectedPartition;
 import io.barnabas.common.message.DescribeRestartsResponseData.RegisteredBroker;
 import io.barnabas.common.message.DescribeRestartsResponseData.StopCheck;
 import io.barnabas.common.protocol.Errors;
@@ -75,6 +76,13 @@ final class FakePorts implements RollingRestartPorts {
                         .map(id -> new StopCheck()
                                 .setBrokerId(id)
                                 .setLagging(lags(id) ? 1 : 0)
+                                .setAffected(neverSafe.contains(id) ? 1 : 0)
+                                .setPartitions(
+                                        neverSafe.contains(id)
+                                                ? List.of(new AffectedPartition()
+                                                        .setTopic("t")
+                                                        .setReason("Would go offline"))
+                                                : List.of())
                                 .setNotYetSafe(needed.contains(id) ? 1 : 0)
                                 .setNeverSafe(neverSafe.contains(id) ? 1 : 0))
                         .toList())

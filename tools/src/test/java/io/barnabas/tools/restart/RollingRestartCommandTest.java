@@ -26,17 +26,31 @@ class RollingRestartCommandTest {
 
     private String run(int exitCode, String text, String arguments) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        RollingRestartCommand command = new RollingRestartCommand(out, out) {
-            @Override
-            RollingRestartPorts ports(Admin admin) {
-                return cluster;
-            }
-        };
+        return run(exitCode, text, arguments, bytes, bytes);
+    }
+
+    /** Returns standard output, and expects the text on standard error. */
+    private String json(int exitCode, String text, String arguments) {
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        run(exitCode, text, "--json " + arguments, json, new ByteArrayOutputStream());
+        return json.toString(StandardCharsets.UTF_8).strip();
+    }
+
+    private String run(
+            int exitCode, String text, String arguments, ByteArrayOutputStream out, ByteArrayOutputStream err) {
+        RollingRestartCommand command =
+                new RollingRestartCommand(
+                        new PrintStream(out, true, StandardCharsets.UTF_8),
+                        new PrintStream(err, true, StandardCharsets.UTF_8)) {
+                    @Override
+                    RollingRestartPorts ports(Admin admin) {
+                        return cluster;
+                    }
+                };
         int actual = command.run(("--bootstrap-server 127.0.0.1:1 --command {id} " + arguments)
                 .strip()
                 .split(" "));
-        String output = bytes.toString(StandardCharsets.UTF_8);
+        String output = err.toString(StandardCharsets.UTF_8);
         assertEquals(exitCode, actual, output);
         assertTrue(output.contains(text), output);
         return output;
@@ -89,6 +103,39 @@ class RollingRestartCommandTest {
         run(0, "could not check for running reassignments", "--execute");
 
         assertEvents(WHOLE_ROLL);
+    }
+
+    @Test
+    void shouldPrintARefusedPlanAsJsonAndSayHowToAddReplicas() {
+        cluster.neverSafe.add(1);
+
+        assertEquals(
+                """
+                {"state":"REFUSED","done":[],"remaining":[2,1],"demoted":false,"brokers":[{"brokerId":2,\
+                "controller":false,"command":"2","mayStop":"YES","affectedPartitions":0,"problems":[]},\
+                {"brokerId":1,"controller":true,"command":"1","mayStop":"NEVER","affectedPartitions":1,\
+                "problems":[{"topic":"t","partition":0,"message":"Would go offline"}]}]}""",
+                json(1, "kafka-balance.sh --replication-factor N --topic NAME", "--brokers 1,2"));
+    }
+
+    @Test
+    void shouldPrintThePlanTheProgressAndTheEndAsJson() {
+        assertEquals(
+                """
+                {"state":"PLANNED","done":[],"remaining":[2],"demoted":false,"brokers":[{"brokerId":2,\
+                "controller":false,"command":"2","mayStop":"YES","affectedPartitions":0,"problems":[]}],\
+                "movingPartitions":0}""",
+                json(0, "Nothing was changed", "--brokers 2"));
+        cluster.command = id -> cluster.restart(id).thenApply(code -> id == 3 ? 5 : 0);
+        assertTrue(json(1, "exit code 5", "--execute").startsWith("{\"state\":\"INTERRUPTED\",\"done\":[2],"));
+        assertEquals(
+                """
+                {"state":"INTERRUPTED","done":[2],"remaining":[3,1],"demoted":true,"step":"RESTARTING",\
+                "user":"alice"}""",
+                json(2, "", "--status"));
+        cluster.command = cluster::restart;
+        assertTrue(json(0, "Running: 1", "--resume")
+                .startsWith("{\"state\":\"FINISHED\",\"done\":[2,3,1],\"remaining\":[],"));
     }
 
     @Test

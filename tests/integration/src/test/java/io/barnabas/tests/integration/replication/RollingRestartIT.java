@@ -90,7 +90,7 @@ class RollingRestartIT {
         int last = order.get(2);
 
         // When its only bootstrap server is restarted first
-        RunningProcess roll = roll(cluster.broker(order.get(0)).address(), "--execute");
+        RunningProcess roll = roll(cluster.broker(order.get(0)).address(), "--execute", "--json");
         awaitTurn(roll, order.get(0));
         expect(1, roll(cluster.bootstrap(), "--execute"), "is running. It restarts broker " + order.get(0));
         expect(2, mayStop(last), "(broker " + order.get(0) + " is being restarted): orders-0");
@@ -101,6 +101,9 @@ class RollingRestartIT {
 
         // Then
         assertFinished(roll);
+        // What the restart command prints must not mix with the JSON.
+        assertEquals(1, roll.out().size(), roll::transcript);
+        assertTrue(roll.out().get(0).startsWith("{\"state\":\"FINISHED\""), roll::transcript);
         expect(0, mayStop(last), "yes: broker " + last + " may be stopped");
     }
 
