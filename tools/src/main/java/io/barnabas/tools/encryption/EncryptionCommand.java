@@ -2,7 +2,6 @@ package io.barnabas.tools.encryption;
 
 import static io.barnabas.common.Quantities.count;
 
-import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
@@ -17,8 +16,11 @@ import io.barnabas.feature.encryption.KeyFile;
 import io.barnabas.server.config.keys.MasterKeyConfigs;
 import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.tools.Hints;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.Progress;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import io.barnabas.tools.encryption.EncryptionSurvey.Kind;
@@ -66,18 +68,20 @@ public final class EncryptionCommand extends AdminTool {
     @Mixin
     final EncryptionOptions options = new EncryptionOptions();
 
-    private final EncryptionReport report;
-    private final Progress progress;
+    @Mixin
+    final JsonOption json = new JsonOption();
 
-    EncryptionCommand(PrintStream out, PrintStream err, Progress progress) {
+    private final long pollMs;
+    private StepwiseResult result;
+    private EncryptionReport report;
+
+    EncryptionCommand(PrintStream out, PrintStream err, long pollMs) {
         super(Syntax.STANDARD, out, err);
-        this.report = new EncryptionReport(out);
-        this.progress = progress;
+        this.pollMs = pollMs;
     }
 
     public static void main(String[] args) {
-        Progress progress = new Progress(System.out, StandardStream.OUT.isTerminal(), Progress.POLL_MS);
-        exit(new EncryptionCommand(System.out, System.err, progress), args);
+        exit(new EncryptionCommand(System.out, System.err, Progress.POLL_MS), args);
     }
 
     @Override
@@ -87,6 +91,8 @@ public final class EncryptionCommand extends AdminTool {
             createKeyFile(Path.of(options.newKeyFile).toAbsolutePath().normalize());
             return SUCCESS;
         }
+        result = new StepwiseResult(json, out, err, options.status || options.backup != null);
+        report = new EncryptionReport(result);
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, "kafka-encryption")) {
             describeTopics(admin, options.topics);
             EncryptionSurvey survey = EncryptionSurvey.take(admin, options.topics);
@@ -101,6 +107,8 @@ public final class EncryptionCommand extends AdminTool {
                 return disableAll(admin, broker);
             }
             return options.byDefault ? changeDefault(admin, broker) : changeTopics(admin, broker);
+        } finally {
+            result.close();
         }
     }
 
@@ -139,14 +147,15 @@ public final class EncryptionCommand extends AdminTool {
         boolean byDefault = survey.anyOfOurs().response().encryptsByDefault();
         Predicate<String> encrypted = topic -> wanted.getOrDefault(topic, byDefault);
         report.status(survey, encrypted, !options.topics.isEmpty());
-        List<String> problems = RemainingWork.problems(survey, encrypted).sentences();
-        report.sentences("Problems", problems);
-        return problems.isEmpty() ? SUCCESS : PROBLEMS;
+        RemainingWork problems = RemainingWork.problems(survey, encrypted);
+        report.problems("Problems", problems);
+        return problems.sentences().isEmpty() ? SUCCESS : PROBLEMS;
     }
 
     private int verify(EncryptionSurvey survey, Path backup) throws IOException {
         Set<String> names = KeyFile.names(backup);
-        out.println(backup + " has the master keys " + String.join(", ", names) + ".");
+        result.add(fields -> fields.with("masterKeys", names));
+        result.println(backup + " has the master keys " + String.join(", ", names) + ".");
         return conclude(
                 RemainingWork.ofBackup(survey, names),
                 "It has every master key that the brokers need. Old copies of the disks may need older ones.",
@@ -155,7 +164,7 @@ public final class EncryptionCommand extends AdminTool {
 
     private int changeTopics(Admin admin, int broker) throws ExecutionException, InterruptedException {
         alter(admin, broker, resources(options.topics), String.valueOf(options.enable));
-        out.println("Encryption is " + (options.enable ? "on" : "off") + " for "
+        result.println("Encryption is " + (options.enable ? "on" : "off") + " for "
                 + Report.some(List.copyOf(options.topics)) + ".");
         return follow(
                 admin,
@@ -168,12 +177,12 @@ public final class EncryptionCommand extends AdminTool {
         Set<String> topics = admin.listTopics(true).get().keySet();
         Map<String, Boolean> own = ownSettings(admin, broker, topics);
         alter(admin, broker, List.of(ALL_BROKERS), options.enable ? "true" : null);
-        out.println("Encryption is " + (options.enable ? "on" : "off") + " by default.");
+        result.println("Encryption is " + (options.enable ? "on" : "off") + " by default.");
         List<String> others = own.keySet().stream()
                 .filter(topic -> own.get(topic) != options.enable)
                 .toList();
         if (!others.isEmpty()) {
-            out.println("It stays " + (options.enable ? "off" : "on") + " for topics with their own setting: "
+            result.println("It stays " + (options.enable ? "off" : "on") + " for topics with their own setting: "
                     + Report.some(others) + ".");
         }
         return follow(
@@ -193,7 +202,7 @@ public final class EncryptionCommand extends AdminTool {
         // In the other order, the topics that have turned it off would be encrypted for a moment.
         alter(admin, broker, List.of(ALL_BROKERS), null);
         alter(admin, broker, resources(topics), null);
-        out.println(
+        result.println(
                 "Encryption is off. Removed the default, and the setting of " + count(topics.size(), "topic") + ".");
         return follow(
                 admin,
@@ -206,20 +215,23 @@ public final class EncryptionCommand extends AdminTool {
             throws IOException, ExecutionException, InterruptedException {
         String added = options.keyFile == null ? null : KeyFile.addKey(Path.of(options.keyFile));
         if (added != null) {
-            out.println("Added the master key " + added + " to " + options.keyFile
+            result.println("Added the master key " + added + " to " + options.keyFile
                     + ". Back the file up now, and copy it to all brokers.");
         }
+        result.add(fields -> fields.with("addedMasterKey", added));
         Map<Integer, CompletableFuture<RewrapKeysResponseData>> asked = new TreeMap<>();
         before.brokers(Kind.BARNABAS)
                 .forEach(each -> asked.put(each.id(), admin.privateCalls().rewrapKeys(each.id())));
         Map<Integer, String> newest = new TreeMap<>();
         Map<Integer, String> failures = new TreeMap<>();
+        Map<Integer, String> lostKeys = new TreeMap<>();
         for (int broker : asked.keySet()) {
             try {
                 RewrapKeysResponseData response = asked.get(broker).get();
                 newest.put(broker, response.masterKey());
-                out.println("Broker " + broker + " wraps its keys with " + response.masterKey() + ".");
+                result.println("Broker " + broker + " wraps its keys with " + response.masterKey() + ".");
                 if (response.oldKeyProblem() != null) {
+                    lostKeys.put(broker, response.oldKeyProblem());
                     err.println("Warning: broker " + broker + " has lost its previous master key, and needs the new one"
                             + " from now on. If it has a wrong key file, do not restart it: restore the right one, and"
                             + " run --rotate again. " + response.oldKeyProblem());
@@ -230,6 +242,12 @@ public final class EncryptionCommand extends AdminTool {
                         + e.getCause().getMessage());
             }
         }
+        result.add(fields -> fields.withEach("brokers", asked.keySet(), broker -> new JsonObject()
+                        .with("brokerId", broker)
+                        .with("masterKey", newest.get(broker))
+                        .with("problem", failures.get(broker))
+                        .with("oldKeyProblem", lostKeys.get(broker)))
+                .with("complete", false));
         if (newest.isEmpty()) {
             hint(added == null ? null : "the new key stays in the file. To finish, run --rotate without --key-file.");
             return FAILURE;
@@ -246,11 +264,13 @@ public final class EncryptionCommand extends AdminTool {
     private int follow(Admin admin, Function<EncryptionSurvey, RemainingWork> goal, String reached, String missed)
             throws ExecutionException, InterruptedException {
         if (options.noWait) {
-            out.println("The brokers go on in the background. --status shows their progress.");
+            result.add(fields -> fields.with("complete", null).with("problems", List.of()));
+            result.println("The brokers go on in the background. --status shows their progress.");
             return SUCCESS;
         }
-        out.println("Waiting for the brokers. Ctrl-C does not stop them.");
+        result.println("Waiting for the brokers. Ctrl-C does not stop them.");
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.timeoutSeconds);
+        Progress progress = result.progress(true, pollMs);
         RemainingWork remaining;
         try {
             for (int idlePolls = 0; ; idlePolls++) {
@@ -271,13 +291,14 @@ public final class EncryptionCommand extends AdminTool {
     }
 
     private int conclude(RemainingWork remaining, String reached, String missed) {
+        result.add(fields -> fields.with("complete", remaining.sentences().isEmpty()));
+        report.problems("Left", remaining);
         if (remaining.sentences().isEmpty()) {
-            out.println(reached);
+            result.println(reached);
             return SUCCESS;
         }
-        report.sentences("Left", remaining.sentences());
-        out.println();
-        out.println(missed);
+        result.text().println();
+        result.println(missed);
         return PROBLEMS;
     }
 

@@ -112,6 +112,7 @@ final class EncryptionOptions {
         }
         given.exclude("topic", "rotate", "verify-backup", "create-key-file");
         given.exclude("rotate", "default");
+        given.exclude("create-key-file", "json");
         given.exclude("no-wait", "timeout");
         if (timeoutSeconds < 0) {
             throw new UsageException("--timeout must not be negative");

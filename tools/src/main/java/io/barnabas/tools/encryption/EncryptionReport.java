@@ -2,17 +2,20 @@ package io.barnabas.tools.encryption;
 
 import static io.barnabas.common.Quantities.bytes;
 import static io.barnabas.common.Quantities.count;
+import static io.barnabas.tools.JsonObject.constant;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
+import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.encryption.EncryptionSurvey.Broker;
 import io.barnabas.tools.encryption.EncryptionSurvey.Replica;
-import java.io.PrintStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -20,12 +23,27 @@ import java.util.function.ToLongFunction;
 
 /** Prints the state of the brokers and replicas. */
 final class EncryptionReport extends Report {
-    EncryptionReport(PrintStream out) {
-        super(out);
+    private final StepwiseResult result;
+
+    EncryptionReport(StepwiseResult result) {
+        super(result.text());
+        this.result = result;
+    }
+
+    void problems(String heading, RemainingWork remaining) {
+        sentences(heading, remaining.sentences());
+        result.add(json -> json.with("problems", remaining.json()));
     }
 
     /** @param encrypted whether the settings ask to encrypt a topic */
     void status(EncryptionSurvey survey, Predicate<String> encrypted, boolean eachReplica) {
+        result.add(json -> json.with(
+                        "encryptsByDefault", survey.anyOfOurs().response().encryptsByDefault())
+                .withEach("brokers", survey.brokers(), EncryptionReport::json)
+                .withEach("topics", byTopic(survey), (topic, replicas) -> new JsonObject()
+                        .with("topic", topic)
+                        .with("enabled", encrypted.test(topic))
+                        .withEach("replicas", replicas, EncryptionReport::json)));
         out.println("Topics without a setting of their own are "
                 + (survey.anyOfOurs().response().encryptsByDefault() ? "encrypted." : "not encrypted."));
         table(
@@ -67,9 +85,34 @@ final class EncryptionReport extends Report {
         }
     }
 
-    private void topics(EncryptionSurvey survey, Predicate<String> encrypted) {
-        TreeMap<String, List<Replica>> topics = survey.replicas().stream()
+    private static JsonObject json(Broker broker) {
+        var response = broker.response();
+        return new JsonObject()
+                .with("brokerId", broker.id())
+                .with("state", constant(state(broker)))
+                .with("masterKey", response == null || response.masterKey().isEmpty() ? null : response.masterKey())
+                .with("apacheCanOpen", response == null ? null : !response.marked());
+    }
+
+    private static JsonObject json(Replica replica) {
+        EncryptedReplica log = replica.log();
+        boolean isOpen = log != null && !log.offline();
+        return new JsonObject()
+                .with("partition", replica.partition().partition())
+                .with("brokerId", replica.broker().id())
+                .with("state", constant(state(replica)))
+                .with("encryptedBytes", isOpen ? log.encryptedBytes() : null)
+                .with("plainBytes", isOpen ? log.plainBytes() : null)
+                .with("masterKey", log == null || log.masterKey().isEmpty() ? null : log.masterKey());
+    }
+
+    private static Map<String, List<Replica>> byTopic(EncryptionSurvey survey) {
+        return survey.replicas().stream()
                 .collect(groupingBy(each -> each.partition().topic(), TreeMap::new, toList()));
+    }
+
+    private void topics(EncryptionSurvey survey, Predicate<String> encrypted) {
+        Map<String, List<Replica>> topics = byTopic(survey);
         table(
                 List.copyOf(topics.keySet()),
                 List.of(

@@ -7,6 +7,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeEncryptionResponseData.EncryptedReplica;
 import io.barnabas.common.message.DescribeEncryptionResponseData.StrayKey;
 import io.barnabas.storage.encryption.Keyring;
+import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.encryption.EncryptionSurvey.Broker;
 import io.barnabas.tools.encryption.EncryptionSurvey.Kind;
@@ -34,8 +35,10 @@ final class RemainingWork {
     /** The number of polls to wait for stray logs, which a broker checks every five seconds. */
     private static final int STRAY_TIMEOUT_POLLS = 30;
 
-    /** Each sentence with the partitions that it is about, if any. */
-    private final Map<String, List<TopicPartition>> reasons = new LinkedHashMap<>();
+    private record Reason(int brokerId, String sentence) {}
+
+    /** Each reason with the partitions that it is about, if any. */
+    private final Map<Reason, List<TopicPartition>> reasons = new LinkedHashMap<>();
 
     private int timeoutPolls;
     private int workingReplicas;
@@ -251,8 +254,8 @@ final class RemainingWork {
 
     /** @param replica null for a sentence about the whole broker */
     private void add(Broker broker, Replica replica, String text, int polls) {
-        List<TopicPartition> partitions =
-                reasons.computeIfAbsent("Broker " + broker.id() + text, first -> new ArrayList<>());
+        List<TopicPartition> partitions = reasons.computeIfAbsent(
+                new Reason(broker.id(), "Broker " + broker.id() + text), first -> new ArrayList<>());
         if (replica != null) {
             partitions.add(replica.partition());
         }
@@ -278,7 +281,17 @@ final class RemainingWork {
     /** Empty if the goal is reached. */
     List<String> sentences() {
         return reasons.entrySet().stream()
-                .map(each -> (each.getValue().isEmpty() ? "" : Report.some(each.getValue()) + ": ") + each.getKey())
+                .map(each -> (each.getValue().isEmpty() ? "" : Report.some(each.getValue()) + ": ")
+                        + each.getKey().sentence())
+                .toList();
+    }
+
+    List<JsonObject> json() {
+        return reasons.entrySet().stream()
+                .map(each -> new JsonObject()
+                        .with("brokerId", each.getKey().brokerId())
+                        .with("message", each.getKey().sentence())
+                        .withEach("partitions", each.getValue(), JsonObject::ofPartition))
                 .toList();
     }
 }

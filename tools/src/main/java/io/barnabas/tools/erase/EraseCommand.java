@@ -2,7 +2,6 @@ package io.barnabas.tools.erase;
 
 import static io.barnabas.common.Quantities.count;
 
-import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
@@ -16,8 +15,10 @@ import io.barnabas.common.message.EraseRecordsRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.KeyHashes;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.Progress;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import io.barnabas.tools.erase.Preview.Found;
@@ -60,20 +61,23 @@ public final class EraseCommand extends AdminTool {
     @Mixin
     final EraseOptions options = new EraseOptions();
 
-    private final InputStream in;
-    private final EraseReport report;
-    private final Progress progress;
+    @Mixin
+    final JsonOption json = new JsonOption();
 
-    EraseCommand(InputStream in, PrintStream out, PrintStream err, Progress progress) {
+    private final InputStream in;
+    private final long pollMs;
+    private StepwiseResult result;
+    private EraseReport report;
+    private Progress progress;
+
+    EraseCommand(InputStream in, PrintStream out, PrintStream err, long pollMs) {
         super(Syntax.STANDARD, out, err);
         this.in = in;
-        this.report = new EraseReport(out);
-        this.progress = progress;
+        this.pollMs = pollMs;
     }
 
     public static void main(String[] args) {
-        Progress progress = new Progress(System.out, StandardStream.OUT.isTerminal(), Progress.POLL_MS);
-        exit(new EraseCommand(System.in, System.out, System.err, progress), args);
+        exit(new EraseCommand(System.in, System.out, System.err, Progress.POLL_MS), args);
     }
 
     @Override
@@ -83,11 +87,16 @@ public final class EraseCommand extends AdminTool {
         List<Key> keys = options.topics.isEmpty() || options.acceptRestored
                 ? List.of()
                 : RecordKeys.read(options.keys, options.keyFile, options.keyFormat, in);
+        result = new StepwiseResult(json, out, err, options.status);
+        report = new EraseReport(result);
+        progress = result.progress(true, pollMs);
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
             if (options.acceptRestored) {
                 return acceptRestored(admin);
             }
             return keys.isEmpty() ? earlier(admin.privateCalls(), id) : erase(admin, keys);
+        } finally {
+            result.close();
         }
     }
 
@@ -157,7 +166,7 @@ public final class EraseCommand extends AdminTool {
         List<byte[]> bytes = keys.stream().map(Key::bytes).toList();
         KeyHashes hashes = hashed(bytes);
         List<TopicDescription> topics = topics(admin);
-        out.println(
+        result.println(
                 "Searching " + Report.some(List.copyOf(options.topics)) + " for " + count(keys.size(), "key") + ".");
         List<Found> found = new Preview(admin.privateCalls(), hashes).search(topics, progress);
         long[] records = Preview.recordsByKey(found, keys.size());
@@ -173,7 +182,7 @@ public final class EraseCommand extends AdminTool {
         report.preview(found, keys, records, explanations);
         checkLogEnds(found);
         if (!options.execute) {
-            out.println("Nothing was changed: only --execute erases.");
+            result.println("Nothing was changed: only --execute erases.");
             return SUCCESS;
         }
         Tombstones tombstones = options.tombstone ? new Tombstones(bytes, found) : null;
@@ -182,9 +191,9 @@ public final class EraseCommand extends AdminTool {
         boolean hasFoundAll = unmatched.isEmpty() || options.allowUnmatched;
         int exitCode = OPEN;
         if (options.noWait) {
-            out.println("Check it with --status --id " + id);
+            result.println("Check it with --status --id " + id);
         } else {
-            out.println("Waiting for the receipts. Ctrl-C does not stop the erasure.");
+            result.println("Waiting for the receipts. Ctrl-C does not stop the erasure.");
             exitCode = follow(admin.privateCalls(), id, tombstones, hasFoundAll);
         }
         if (!hasFoundAll) {
@@ -214,7 +223,7 @@ public final class EraseCommand extends AdminTool {
             if (options.execute) {
                 throw new TerseException(problem + " Nothing was erased.");
             }
-            out.println(problem);
+            result.println(problem);
         }
     }
 
@@ -240,14 +249,16 @@ public final class EraseCommand extends AdminTool {
                     .get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ApiException api && api.error() == Errors.REQUEST_TIMED_OUT) {
+                result.add(fields -> fields.with("id", id));
                 throw new TerseException(
                         "No broker has confirmed the request in time.",
                         "--status --id " + id + " shows whether it is stored.");
             }
             throw e;
         }
-        out.println();
-        out.println("Stored the request " + id + ".");
+        result.text().println();
+        result.println("Stored the request " + id + ".");
+        result.add(fields -> fields.with("id", id));
         return id;
     }
 
@@ -259,7 +270,7 @@ public final class EraseCommand extends AdminTool {
                 tombstones == null || write(tombstones, await(calls, id, deadlineNanos, EraseCommand::hasEndOffsets));
         DescribedErasure erasure = await(calls, id, deadlineNanos, any -> false);
         if (erasure == null) {
-            out.println("No broker has described the request in time. Check it with --status --id " + id);
+            result.println("No broker has described the request in time. Check it with --status --id " + id);
         } else {
             report.proof(erasure, hasFoundAll);
         }
@@ -279,7 +290,9 @@ public final class EraseCommand extends AdminTool {
         Map<String, String> settings = clientSettings(options.bootstrapServer, options.commandConfig, CLIENT_ID);
         settings.put("acks", "all");
         try {
-            out.println("Wrote " + count(tombstones.write(settings), "tombstone") + ".");
+            long written = tombstones.write(settings);
+            result.println("Wrote " + count(written, "tombstone") + ".");
+            result.add(fields -> fields.with("tombstones", written));
             return true;
         } catch (ExecutionException e) {
             err.println("Could not write all tombstones: " + e.getCause().getMessage());

@@ -132,6 +132,7 @@ final class EraseOptions {
                 throw new UsageException("--" + option + " needs --execute");
             }
         }
+        given.exclude("json", "export", "abandon", "accept-restored");
         // A tombstone has to wait for the end offsets.
         given.exclude("no-wait", "tombstone", "timeout");
         if (id != null && !status && !export) {

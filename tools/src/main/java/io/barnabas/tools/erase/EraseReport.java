@@ -12,9 +12,9 @@ import io.barnabas.common.message.DescribeErasuresResponseData.DescribedErasure;
 import io.barnabas.common.message.DescribeErasuresResponseData.ErasedReplica;
 import io.barnabas.metadata.Erasure;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.erase.Preview.Found;
 import io.barnabas.tools.erase.RecordKeys.Key;
-import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,8 +31,11 @@ final class EraseReport extends Report {
     /** The most replicas whose receipts are listed. With more, the report has one line per broker. */
     private static final int MAX_RECEIPTS = 50;
 
-    EraseReport(PrintStream out) {
-        super(out);
+    private final StepwiseResult result;
+
+    EraseReport(StepwiseResult result) {
+        super(result.text());
+        this.result = result;
     }
 
     static List<ErasedReplica> inState(DescribedErasure erasure, String state) {
@@ -48,6 +51,7 @@ final class EraseReport extends Report {
      * @param unmatched a line for each key without records
      */
     void preview(List<Found> found, List<Key> keys, long[] records, List<String> unmatched) {
+        result.add(json -> EraseJson.preview(json, found, keys, records, unmatched));
         List<Found> matching =
                 found.stream().filter(each -> each.sum().records() > 0).toList();
         List<Found> skipped =
@@ -84,6 +88,7 @@ final class EraseReport extends Report {
     }
 
     void list(List<DescribedErasure> erasures) {
+        result.add(json -> json.withEach("requests", erasures, EraseJson::summary));
         out.println(count(erasures.size(), "request") + ", "
                 + count(erasures.stream()
                         .filter(each -> each.state().equals("open"))
@@ -102,6 +107,7 @@ final class EraseReport extends Report {
     }
 
     void status(DescribedErasure erasure) {
+        result.add(json -> json.with("requests", List.of(EraseJson.withReplicas(erasure))));
         out.println("Request: " + erasure.id());
         out.println("State:   " + erasure.state());
         out.println("Stored:  " + time(erasure.createdMs()) + " by " + erasure.principal()
@@ -148,6 +154,7 @@ final class EraseReport extends Report {
 
     /** @param hasFoundAll false if a key may be mistyped, so that the receipts prove nothing about the records that the user means */
     void proof(DescribedErasure erasure, boolean hasFoundAll) {
+        result.add(json -> json.with("request", EraseJson.withReplicas(erasure)));
         if (erasure.replicas().size() <= MAX_RECEIPTS) {
             replicas(erasure);
         } else {
@@ -157,7 +164,7 @@ final class EraseReport extends Report {
         verdict(erasure, hasFoundAll);
     }
 
-    private static List<ErasedReplica> sorted(DescribedErasure erasure) {
+    static List<ErasedReplica> sorted(DescribedErasure erasure) {
         return erasure.replicas().stream()
                 .sorted(Comparator.comparing(ErasedReplica::topic)
                         .thenComparing(ErasedReplica::partition)
@@ -165,14 +172,17 @@ final class EraseReport extends Report {
                 .toList();
     }
 
+    static String state(DescribedErasure erasure, ErasedReplica replica) {
+        return !erasure.state().equals("open") && replica.signedMs() < 0 ? "unsigned" : replica.state();
+    }
+
     private void replicas(DescribedErasure erasure) {
-        boolean ended = !erasure.state().equals("open");
         table(
                 sorted(erasure),
                 List.of(
                         new Column<>("PARTITION", EraseReport::partition),
                         new Column<>("BROKER", each -> String.valueOf(each.brokerId())),
-                        new Column<>("STATE", each -> ended && each.signedMs() < 0 ? "unsigned" : each.state()),
+                        new Column<>("STATE", each -> state(erasure, each)),
                         new Column<>(
                                 "BELOW-OFFSET", each -> each.endOffset() < 0 ? "-" : String.valueOf(each.endOffset())),
                         new Column<>("REMOVED", each -> each.signedMs() < 0 ? "-" : count(each.removedRecords())),
@@ -230,7 +240,7 @@ final class EraseReport extends Report {
         }
     }
 
-    private static String advice(ErasedReplica replica) {
+    static String advice(ErasedReplica replica) {
         return "Broker " + replica.brokerId() + " "
                 + switch (replica.state()) {
                     case "absent" ->

@@ -31,9 +31,10 @@ final class RecordKeys {
      * A key to erase.
      *
      * @param place where the user has first given it, such as "Line 3" or "Key 1"
+     * @param position the number in {@code place}
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Key(String place, byte[] bytes) {}
+    record Key(String place, int position, byte[] bytes) {}
 
     private RecordKeys() {}
 
@@ -58,7 +59,7 @@ final class RecordKeys {
             try {
                 if (!texts.get(i).isEmpty()) {
                     byte[] key = decoder.apply(texts.get(i));
-                    keys.putIfAbsent(ByteBuffer.wrap(key), new Key(place, key));
+                    keys.putIfAbsent(ByteBuffer.wrap(key), new Key(place, i + 1, key));
                 }
             } catch (IllegalArgumentException e) {
                 throw new TerseException(place + " is not valid " + format + ".");

@@ -20,7 +20,6 @@ import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.feature.encryption.KeyFile;
-import io.barnabas.tools.Progress;
 import io.barnabas.tools.ScriptedCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -128,7 +127,7 @@ class EncryptionCommandTest {
 
     private int run(String words) {
         PrintStream output = new PrintStream(out, true, UTF_8);
-        return new EncryptionCommand(output, new PrintStream(err, true, UTF_8), new Progress(output, false, 0))
+        return new EncryptionCommand(output, new PrintStream(err, true, UTF_8), 0)
                 .run(("--bootstrap-server " + cluster.bootstrap() + " " + words).split(" "));
     }
 
@@ -406,6 +405,55 @@ class EncryptionCommandTest {
         assertPrinted("orders-1   1       on       being encrypted  5 kB       2 kB   file:old");
     }
 
+    @Test
+    void shouldPrintTheStatusAsJson() {
+        cluster.addPartition("orders", 1, 3, 4);
+        then(
+                encrypted("file:old"),
+                encrypted("file:old").setPartition(1).setSettled(false).setPlainBytes(2000));
+
+        assertEquals(2, run("--status --json"));
+
+        assertEquals(
+                """
+                {"encryptsByDefault":false,"brokers":[{"brokerId":1,"state":"UP","masterKey":"file:old",\
+                "apacheCanOpen":false},{"brokerId":2,"state":"UP","masterKey":"file:old","apacheCanOpen":true},\
+                {"brokerId":3,"state":"APACHE_KAFKA","masterKey":null,"apacheCanOpen":null},{"brokerId":4,\
+                "state":"ABSENT","masterKey":null,"apacheCanOpen":null}],"topics":[{"topic":"orders","enabled":true,\
+                "replicas":[{"partition":0,"brokerId":1,"state":"ENCRYPTED","encryptedBytes":5000,"plainBytes":0,\
+                "masterKey":"file:old"},{"partition":1,"brokerId":1,"state":"BEING_ENCRYPTED","encryptedBytes":5000,\
+                "plainBytes":2000,"masterKey":"file:old"},{"partition":1,"brokerId":3,\
+                "state":"PLAIN_ON_APACHE_KAFKA","encryptedBytes":null,"plainBytes":null,"masterKey":null},\
+                {"partition":1,"brokerId":4,"state":"ABSENT","encryptedBytes":null,"plainBytes":null,\
+                "masterKey":null}]}],"problems":[{"brokerId":3,\
+                "message":"Broker 3 runs Apache Kafka, and stores the records readable. Reassign its replicas.",\
+                "partitions":[{"topic":"orders","partition":1}]},{"brokerId":4,\
+                "message":"Broker 4 is absent. Start it, or reassign its replicas.","partitions":[{"topic":"orders",\
+                "partition":1}]}]}""",
+                printed().strip());
+    }
+
+    @Test
+    void shouldPrintTheEndOfAChangeAsJsonAndItsProgressElsewhere() {
+        then(encrypted("file:old"));
+        then(encrypted("file:old")).setRotating(true);
+        then(encrypted("file:new"));
+
+        assertEquals(0, run("--rotate --json"));
+        assertEquals(0, run("--disable --topic orders --no-wait --json"));
+        assertEquals(2, run("--disable --topic orders --timeout 0 --json"));
+
+        assertEquals(
+                """
+                {"addedMasterKey":null,"brokers":[{"brokerId":1,"masterKey":"file:new","problem":null,"oldKeyProblem":null},\
+                {"brokerId":2,"masterKey":"file:new","problem":null,"oldKeyProblem":null}],"complete":true,"problems":[]}
+                {"complete":null,"problems":[]}
+                {"complete":false,"problems":[{"brokerId":1,"message":"Broker 1 still has the old setting.",\
+                "partitions":[{"topic":"orders","partition":0}]}]}""",
+                out.toString(UTF_8).strip());
+        assertPrinted("Left: 1 replica...");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -418,6 +466,7 @@ class EncryptionCommandTest {
             --rotate --topic orders | Option "[topic]" can't be used with option "[rotate]"
             --enable --default --key-file a | --key-file needs --rotate
             --enable --topic order | There is no topic order.
+            --create-key-file a --json | Option "[create-key-file]" can't be used with option "[json]"
             """)
     void shouldRefuseMistakes(String words, String message) {
         assertEquals(1, run(words));

@@ -24,7 +24,6 @@ import io.barnabas.common.message.ProduceResponseData.TopicProduceResponse;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.KeyHashes;
-import io.barnabas.tools.Progress;
 import io.barnabas.tools.ScriptedCluster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -141,11 +140,7 @@ class EraseCommandTest {
 
     private int run(String words) {
         PrintStream output = new PrintStream(out, true, UTF_8);
-        return new EraseCommand(
-                        new ByteArrayInputStream(input),
-                        output,
-                        new PrintStream(err, true, UTF_8),
-                        new Progress(output, false, 0))
+        return new EraseCommand(new ByteArrayInputStream(input), output, new PrintStream(err, true, UTF_8), 0)
                 .run(("--bootstrap-server " + cluster.bootstrap() + " " + words).split(" "));
     }
 
@@ -315,6 +310,51 @@ class EraseCommandTest {
                         .map(each -> Arrays.toString(each.secret()))
                         .distinct()
                         .count());
+    }
+
+    @Test
+    void shouldPrintThePreviewAndTheReceiptsAsJsonAlsoIfAKeyIsNotFound() {
+        states.add(erasure("done", "signed"));
+        input = "carol\n\n'alice'".getBytes(UTF_8);
+
+        assertEquals(1, run("--topic orders --key-file - --execute --json"));
+
+        assertEquals(
+                """
+                {"records":4,"partitions":[{"topic":"orders","partition":0,"records":4,"firstOffset":11,\
+                "lastOffset":25,"brokerIds":[2],"readBytes":8000,"searched":true,"erasable":true,"problem":null},\
+                {"topic":"orders","partition":1,"records":0,"firstOffset":null,"lastOffset":null,"brokerIds":[],\
+                "readBytes":8000,"searched":true,"erasable":true,"problem":null}],"keys":[{"position":1,\
+                "records":2},{"position":3,"records":0}],\
+                "notFound":["Line 3: no record has this key. Without its quotes, it would match 4 records."],\
+                "id":"ID","tombstones":null,"request":{"id":"AAAAAAAAAAEAAAAAAAAAAg","state":"DONE","storedMs":0,\
+                "endedMs":6000,"principal":"User:dpo","reference":null,"keyCount":1,"topics":["orders"],\
+                "formerlyTiered":[],"replicas":[{"topic":"orders","partition":0,"brokerId":1,"state":"SIGNED",\
+                "belowOffset":40,"removedRecords":4,"readBytes":3000,"signedMs":5000,"problem":null}]}}""",
+                out().strip().replace(requests.get(0).id().toString(), "ID"));
+        assertTrue(err().contains("Stored the request"), err());
+    }
+
+    @Test
+    void shouldPrintEarlierRequestsAsJson() {
+        states.add(erasure("open", "unpinned", "failing").setReference("GDPR-17"));
+
+        assertEquals(2, run("--status --json"));
+        assertEquals(2, run("--status --json --id " + ID));
+
+        assertEquals(
+                """
+                {"requests":[{"id":"AAAAAAAAAAEAAAAAAAAAAg","state":"OPEN","storedMs":0,"endedMs":null,\
+                "principal":"User:dpo","reference":"GDPR-17","keyCount":1,"topics":["orders"]}]}
+                {"requests":[{"id":"AAAAAAAAAAEAAAAAAAAAAg","state":"OPEN","storedMs":0,"endedMs":null,\
+                "principal":"User:dpo","reference":"GDPR-17","keyCount":1,"topics":["orders"],"formerlyTiered":[],\
+                "replicas":[{"topic":"orders","partition":0,"brokerId":1,"state":"WORKING","belowOffset":null,\
+                "removedRecords":null,"readBytes":null,"signedMs":null,\
+                "problem":"Broker 1 waits for the end offset, which needs a leader that serves and a committed log. If this lasts, run kafka-doctor.sh."},\
+                {"topic":"orders","partition":0,"brokerId":2,"state":"FAILING","belowOffset":40,\
+                "removedRecords":null,"readBytes":null,"signedMs":null,\
+                "problem":"Broker 2 fails, and tries again: The disk is full."}]}]}""",
+                (out() + err()).strip());
     }
 
     @Test
@@ -493,6 +533,7 @@ class EraseCommandTest {
             --topic order --key alice --execute | There is no topic order.
             --topic __consumer_offsets --key alice --execute | __consumer_offsets is an internal topic.
             --status --execute | Option "[status]" can't be used
+            --abandon AAAAAAAAAAEAAAAAAAAAAg --json | Option "[json]" can't be used
             --status --id 12 | The id of a request has 22 characters
             --abandon AAAAAAAAAAEAAAAAAAAAAg | There is no request
             """)
