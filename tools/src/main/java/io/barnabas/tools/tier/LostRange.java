@@ -5,6 +5,7 @@ import static io.barnabas.common.Quantities.bytes;
 import io.barnabas.storage.log.epoch.EpochEntry;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.tier.SurveyedPartition.Log;
 import java.util.ArrayList;
@@ -67,6 +68,16 @@ record LostRange(RemoteSegment segment, long from, long to) {
         return runs;
     }
 
+    static void addRuns(TierReport report, List<LostRange> ranges) {
+        for (List<LostRange> run : runs(ranges)) {
+            report.range(
+                    run.get(0).segment().partition(),
+                    run.get(0).from(),
+                    run.get(run.size() - 1).to(),
+                    "lost");
+        }
+    }
+
     /** Describes the offsets: {@code 0 to 19, 40 to 59}. */
     static String offsets(List<LostRange> ranges) {
         return Report.some(runs(ranges).stream()
@@ -87,12 +98,16 @@ record LostRange(RemoteSegment segment, long from, long to) {
         List<LostRange> lost =
                 of(log, Stream.concat(recorded, unrecorded.stream()).filter(each -> !log.hasDiscarded(each)));
         if (!lost.isEmpty()) {
+            addRuns(report, lost);
             long size = lost.stream()
                     .mapToLong(range -> range.segment().sizeBytes())
                     .sum();
-            report.problem("The store has records that " + log.partition() + " has lost: the offsets " + offsets(lost)
-                    + ", with " + bytes(size) + ". Copy them to a new topic with --salvage. Afterwards, or to give"
-                    + " them up, run --orphans --topic-id " + partition.topicId() + ".");
+            report.problem(Problem.of(
+                    log.partition(),
+                    "The store has records that " + log.partition() + " has lost: the offsets " + offsets(lost)
+                            + ", with " + bytes(size)
+                            + ". Copy them to a new topic with --salvage. Afterwards, or to give"
+                            + " them up, run --orphans --topic-id " + partition.topicId() + "."));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.barnabas.storage.tier.MetadataRecord;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
+import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.tier.SurveyedPartition.Log;
 import java.io.IOException;
 import java.util.HashMap;
@@ -181,6 +182,11 @@ final class Orphans implements StoreSurvey.Action {
             kept++;
             report.add(partition, key, objects.bytes(), (kind.isGarbage ? "kept for a day: " : "kept: ") + kind.text);
         }
+    }
+
+    @Override
+    public void addTotals(JsonObject json) {
+        json.with("lastCopyBytes", lastCopyBytes);
     }
 
     @Override

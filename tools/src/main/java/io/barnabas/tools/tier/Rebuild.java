@@ -9,6 +9,8 @@ import io.barnabas.storage.tier.MetadataRecord;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.tier.StoreWorkers.Inspection;
 import io.barnabas.tools.tier.TierCluster.Retention;
@@ -84,8 +86,11 @@ final class Rebuild implements StoreSurvey.Action {
         restoredSegments += restored.size();
         List<String> gaps = partition.gaps(Stream.concat(partition.finished(), restored.stream()));
         if (!gaps.isEmpty()) {
-            report.problem(partition.log().partition() + " has no segment for the offsets " + Report.some(gaps)
-                    + ". Restore its objects, or give them and all earlier records up with kafka-delete-records.sh.");
+            report.problem(
+                    Problem.of(
+                            partition.log().partition(),
+                            partition.log().partition() + " has no segment for the offsets " + Report.some(gaps)
+                                    + ". Restore its objects, or give them and all earlier records up with kafka-delete-records.sh."));
         }
         LostRange.report(report, partition, intact);
     }
@@ -229,6 +234,11 @@ final class Rebuild implements StoreSurvey.Action {
 
     private void add(SurveyedPartition partition, ObjectKey key, String state) {
         report.add(partition, key, partition.objectsOf(key).bytes(), state);
+    }
+
+    @Override
+    public void addTotals(JsonObject json) {
+        json.with("expiringRecords", expiringOffsets).with("expiringTopics", expiringTopics);
     }
 
     @Override

@@ -12,6 +12,8 @@ import io.barnabas.common.record.RecordBatch;
 import io.barnabas.common.record.RecordBatchBuilder;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.tier.StoreWorkers.Inspection;
 import java.io.DataInputStream;
@@ -103,6 +105,7 @@ final class Salvage implements StoreSurvey.Action {
                 copy(run);
             }
         }
+        LostRange.addRuns(report, lost);
         String state = (executes ? "copied" : "to copy") + ": offsets " + LostRange.offsets(lost) + " of partition "
                 + source.partition();
         for (LostRange range : lost) {
@@ -130,7 +133,10 @@ final class Salvage implements StoreSurvey.Action {
         for (Inspection found : store.describe(keys, checksums)) {
             RemoteSegment segment = found.segment();
             if (segment == null || !store.isStored(partition, segment)) {
-                report.problem(found.key() + " is damaged or gone, and is left out.");
+                report.problem(new Problem(
+                        partition.topic().isEmpty() ? null : partition.topic(),
+                        found.key().partition(),
+                        found.key() + " is damaged or gone, and is left out."));
             } else if (!isNamed && partition.log() != null && partition.log().hasDiscarded(segment)) {
                 report.add(partition, found.key(), segment.sizeBytes(), GIVEN_UP);
             } else {
@@ -163,8 +169,10 @@ final class Salvage implements StoreSurvey.Action {
         }
         flush();
         if (unknown > 0) {
-            report.problem("Left out of " + source + ": " + count(unknown, "record") + " of transactions that end after"
-                    + " offset " + run.get(run.size() - 1).to() + ", and may have been aborted.");
+            report.problem(Problem.of(
+                    source,
+                    "Left out of " + source + ": " + count(unknown, "record") + " of transactions that end after"
+                            + " offset " + run.get(run.size() - 1).to() + ", and may have been aborted."));
         }
     }
 
@@ -211,6 +219,11 @@ final class Salvage implements StoreSurvey.Action {
         copied += pending.size();
         pending.clear();
         pendingBytes = 0;
+    }
+
+    @Override
+    public void addTotals(JsonObject json) {
+        json.with("copiedRecords", copied);
     }
 
     @Override

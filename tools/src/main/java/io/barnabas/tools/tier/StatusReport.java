@@ -22,9 +22,11 @@ import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
 import io.barnabas.tools.Hints;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -34,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -50,23 +53,42 @@ final class StatusReport extends Report {
         long remoteBytes = UNKNOWN;
         long remoteSegments = UNKNOWN;
         long lagBytes = UNKNOWN;
+        long logStart = UNKNOWN;
+        long localStart = UNKNOWN;
+        long lastCopied = UNKNOWN;
+        long logEnd = UNKNOWN;
 
         Row(TopicPartition partition, Uuid topicId, int leader) {
             this.partition = partition;
             this.topicId = topicId;
             this.leader = leader;
         }
+
+        JsonObject json() {
+            return JsonObject.ofPartition(partition)
+                    .withKnown("leader", leader)
+                    .withKnown("localBytes", localBytes)
+                    .withKnown("remoteBytes", remoteBytes)
+                    .withKnown("remoteSegments", remoteSegments)
+                    .withKnown("copyLagBytes", lagBytes)
+                    .withKnown("logStartOffset", logStart)
+                    .withKnown("localStartOffset", localStart)
+                    .withKnown("lastCopiedOffset", lastCopied)
+                    .withKnown("logEndOffset", logEnd);
+        }
     }
 
+    private final StepwiseResult result;
     private final Admin admin;
     private final Map<String, String> settings;
     private final Map<TopicPartition, Row> rows = new TreeMap<>();
-    private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<Problem> problems = new LinkedHashSet<>();
     private final Set<TopicPartition> withForeign = new TreeSet<>();
     private final Set<String> switchedOff = new TreeSet<>();
 
-    StatusReport(PrintStream out, Admin admin, Map<String, String> settings) {
-        super(out);
+    StatusReport(StepwiseResult result, Admin admin, Map<String, String> settings) {
+        super(result.text());
+        this.result = result;
         this.admin = admin;
         this.settings = settings;
     }
@@ -98,11 +120,11 @@ final class StatusReport extends Report {
         List<TopicPartition> leaderless =
                 rows.keySet().stream().filter(each -> rows.get(each).leader < 0).toList();
         if (!leaderless.isEmpty()) {
-            problems.add("Without a leader: " + some(leaderless) + ".");
+            problems.add(Problem.of("Without a leader: " + some(leaderless) + "."));
         }
         if (!withForeign.isEmpty()) {
-            problems.add(
-                    "With foreign remote segments: " + some(List.copyOf(withForeign)) + ". " + TierProblems.FOREIGN);
+            problems.add(Problem.of(
+                    "With foreign remote segments: " + some(List.copyOf(withForeign)) + ". " + TierProblems.FOREIGN));
         }
         if (areNamed) {
             printPartitions();
@@ -112,7 +134,11 @@ final class StatusReport extends Report {
             printTopics();
         }
         sentences("Not tiered, but still with remote segments", List.copyOf(switchedOff));
-        sentences("Problems", List.copyOf(problems));
+        sentences("Problems", Problem.messages(problems));
+        result.add(json -> json.withEach("partitions", rows.values(), Row::json)
+                .with("switchedOff", switchedOff)
+                .withEach("withForeignSegments", withForeign, JsonObject::ofPartition)
+                .withEach("problems", problems, Problem::json));
     }
 
     boolean hasProblems() {
@@ -123,23 +149,29 @@ final class StatusReport extends Report {
         if (failure instanceof ApiException api && api.error() == Errors.CLUSTER_AUTHORIZATION_FAILED) {
             throw new TerseException("--status needs Describe on the cluster.", Hints.of(api.error()));
         }
-        problems.add("Broker " + broker + " has not responded.");
+        problems.add(Problem.of("Broker " + broker + " has not responded."));
     }
 
     private void add(int broker, DescribeTierResponseData response) {
-        response.problems().forEach(problem -> problems.add("Broker " + broker + ": " + problem));
+        response.problems().forEach(problem -> problems.add(Problem.of("Broker " + broker + ": " + problem)));
         response.unknownTopics()
-                .forEach(topic -> problems.add("The topic " + topic.topic() + " with the id " + topic.topicId()
-                        + " does not exist, but has remote segments. See --orphans."));
+                .forEach(topic -> problems.add(Problem.of(
+                        topic.topic(),
+                        "The topic " + topic.topic() + " with the id " + topic.topicId()
+                                + " does not exist, but has remote segments. See --orphans.")));
         if (response.isTruncated()) {
-            problems.add("Broker " + broker + " has too many partitions for one response. Name topics with --topic.");
+            problems.add(Problem.of(
+                    "Broker " + broker + " has too many partitions for one response. Name topics with --topic."));
         }
         for (TieredReplica replica : response.replicas()) {
             TopicPartition partition = new TopicPartition(replica.topic(), replica.partition());
             if (replica.problem() != null) {
-                problems.add(partition + " on broker " + broker
-                        + (replica.stalledMs() > 0 ? ", stalled for " + duration(replica.stalledMs()) : "") + ": "
-                        + replica.problem());
+                problems.add(Problem.of(
+                        partition,
+                        partition + " on broker " + broker
+                                + (replica.stalledMs() > 0 ? ", stalled for " + duration(replica.stalledMs()) : "")
+                                + ": "
+                                + replica.problem()));
             }
             if (replica.foreignSegments() > 0) {
                 withForeign.add(partition);
@@ -180,7 +212,7 @@ final class StatusReport extends Report {
                 own.forEach(row -> addRemote(row, recorded));
             });
         } catch (ApiException | TerseException e) {
-            problems.add("The remote sizes of Apache's leaders are unknown. " + e.getMessage());
+            problems.add(Problem.of("The remote sizes of Apache's leaders are unknown. " + e.getMessage()));
         }
     }
 
@@ -203,31 +235,31 @@ final class StatusReport extends Report {
     }
 
     private void printPartitions() {
+        lookUp(OffsetSpec.EARLIEST, (row, offset) -> row.logStart = offset);
+        lookUp(OffsetSpec.EARLIEST_LOCAL, (row, offset) -> row.localStart = offset);
+        lookUp(OffsetSpec.LATEST_TIERED, (row, offset) -> row.lastCopied = offset);
+        lookUp(OffsetSpec.LATEST, (row, offset) -> row.logEnd = offset);
         print(
                 rows.values().stream().map(List::of).toList(),
                 List.of(
                         new Column<>(
                                 "PARTITION", group -> group.get(0).partition.toString()),
                         sum("LEADER", row -> row.leader, Long::toString),
-                        offsets("LOG-START", OffsetSpec.EARLIEST),
-                        offsets("LOCAL-START", OffsetSpec.EARLIEST_LOCAL),
-                        offsets("LAST-COPIED", OffsetSpec.LATEST_TIERED),
-                        offsets("LOG-END", OffsetSpec.LATEST)));
+                        sum("LOG-START", row -> row.logStart, Long::toString),
+                        sum("LOCAL-START", row -> row.localStart, Long::toString),
+                        sum("LAST-COPIED", row -> row.lastCopied, Long::toString),
+                        sum("LOG-END", row -> row.logEnd, Long::toString)));
     }
 
-    private Column<List<Row>> offsets(String title, OffsetSpec spec) {
+    private void lookUp(OffsetSpec spec, ObjLongConsumer<Row> setter) {
         Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
         rows.values().stream().filter(row -> row.leader >= 0).forEach(row -> specs.put(row.partition, spec));
         var found = admin.listOffsets(specs, new ListOffsetsOptions().timeoutMs(PER_BROKER.timeoutMs()));
         // Apache Kafka 3.8 lacks the last copied offset, and a broker may be loading its metadata.
-        return sum(
-                title,
-                row -> row.leader < 0
-                        ? UNKNOWN
-                        : found.get(row.partition)
-                                .handle((info, failure) -> info == null ? UNKNOWN : info.offset())
-                                .join(),
-                Long::toString);
+        found.forEach((partition, offset) -> setter.accept(
+                rows.get(partition),
+                offset.handle((info, failure) -> info == null ? UNKNOWN : info.offset())
+                        .join()));
     }
 
     private void print(List<List<Row>> groups, List<Column<List<Row>>> first) {

@@ -10,6 +10,8 @@ import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.storage.tier.RemoteSegment;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.tier.SurveyedPartition.Log;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,6 +38,9 @@ final class StoreSurvey {
 
         /** Returns the last line of the output. */
         String summary();
+
+        /** Adds those numbers of the summary that are no sums of the report's rows. */
+        default void addTotals(JsonObject json) {}
     }
 
     private record Key(Uuid topicId, int partition) {}
@@ -153,7 +158,8 @@ final class StoreSurvey {
                         && topic.partitions().get(key.partition()).leader() != null)) {
             return false;
         }
-        report.problem(topic.name() + "-" + key.partition() + " has no leader, and is left out.");
+        TopicPartition partition = new TopicPartition(topic.name(), key.partition());
+        report.problem(Problem.of(partition, partition + " has no leader, and is left out."));
         return true;
     }
 

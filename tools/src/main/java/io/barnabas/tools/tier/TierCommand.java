@@ -4,7 +4,6 @@ import static io.barnabas.tools.tier.ClientCluster.await;
 import static io.barnabas.tools.tier.ClientCluster.tieredAmong;
 import static io.barnabas.tools.tier.ClientCluster.unless;
 
-import io.barnabas.cli.StandardStream;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
@@ -22,6 +21,9 @@ import io.barnabas.server.handler.NewTopics;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.MetadataRecords;
 import io.barnabas.storage.tier.StoreSettings;
+import io.barnabas.tools.JsonOption;
+import io.barnabas.tools.Problem;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
@@ -55,6 +57,9 @@ public final class TierCommand extends AdminTool {
     @Mixin
     final TierOptions options = new TierOptions();
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     TierCommand(PrintStream out, PrintStream err) {
         super(Syntax.STANDARD, out, err);
     }
@@ -69,31 +74,34 @@ public final class TierCommand extends AdminTool {
         Uuid namedId = options.namedId();
         KafkaConfig broker = options.status ? null : brokerConfig();
         Map<String, String> settings = clientSettings(options.bootstrapServer, options.commandConfig, "kafka-tier");
-        try (Admin admin = Admin.create(settings)) {
+        try (Admin admin = Admin.create(settings);
+                StepwiseResult result = new StepwiseResult(json, out, err, options.status || options.verify)) {
             boolean areNamed = !options.topics.isEmpty();
             List<TopicDescription> topics = areNamed ? describeTopics(admin, options.topics) : tieredTopics(admin);
             if (options.status) {
-                return printStatus(admin, settings, topics, areNamed);
+                return printStatus(admin, settings, topics, areNamed, result);
             }
             Set<Uuid> ids = namedId != null
                     ? Set.of(namedId)
                     : areNamed ? topics.stream().map(TopicDescription::topicId).collect(Collectors.toSet()) : null;
-            return survey(admin, settings, broker, topics, ids);
+            return survey(admin, settings, broker, topics, ids, result);
         }
     }
 
     private int printStatus(
-            Admin admin, Map<String, String> settings, List<TopicDescription> topics, boolean areNamed) {
+            Admin admin,
+            Map<String, String> settings,
+            List<TopicDescription> topics,
+            boolean areNamed,
+            StepwiseResult result) {
         List<TopicDescription> shown = new ArrayList<>(topics);
         if (areNamed) {
             Set<String> tiered = Set.copyOf(tieredAmong(admin, options.topics));
             shown.removeIf(topic -> !tiered.contains(topic.name()));
-            options.topics.stream()
-                    .filter(name -> !tiered.contains(name))
-                    .forEach(name ->
-                            out.println("The topic " + name + " is not tiered: it lacks remote.storage.enable=true."));
+            options.topics.stream().filter(name -> !tiered.contains(name)).forEach(name -> json.messages(out, err)
+                    .println("The topic " + name + " is not tiered: it lacks remote.storage.enable=true."));
         }
-        StatusReport report = new StatusReport(out, admin, settings);
+        StatusReport report = new StatusReport(result, admin, settings);
         report.print(shown, options.topics);
         return report.hasProblems() ? PROBLEMS : SUCCESS;
     }
@@ -110,7 +118,12 @@ public final class TierCommand extends AdminTool {
 
     /** @param ids null for all */
     private int survey(
-            Admin admin, Map<String, String> settings, KafkaConfig broker, List<TopicDescription> topics, Set<Uuid> ids)
+            Admin admin,
+            Map<String, String> settings,
+            KafkaConfig broker,
+            List<TopicDescription> topics,
+            Set<Uuid> ids,
+            StepwiseResult result)
             throws IOException, ExecutionException, InterruptedException {
         TopicDescription target = options.into == null
                 ? null
@@ -130,21 +143,28 @@ public final class TierCommand extends AdminTool {
         var metadata = NewTopics.creation(MetadataRecords.TOPIC, broker);
         NewTopic expected = new NewTopic(metadata.name(), metadata.numPartitions(), metadata.replicationFactor())
                 .configs(metadata.configs());
-        TierReport report = new TierReport(out, options.verbose, StandardStream.OUT.isTerminal());
+        TierReport report = new TierReport(result, options.verbose);
         // The cluster's own id selects the objects, so those of another cluster are never seen.
         try (BuiltInStore store = BuiltInStore.open(location, described.clusterId());
                 StoreWorkers workers = new StoreWorkers(store);
                 ClientCluster cluster = new ClientCluster(admin, settings, expected)) {
-            out.println("Cluster " + described.clusterId() + " in " + location.location());
+            result.println("Cluster " + described.clusterId() + " in " + location.location());
             checkRetention(admin, expected, report);
             StoreSurvey.Action action = action(workers, report, cluster, target);
+            result.add(fields -> fields.with("clusterId", described.clusterId())
+                    .with("store", location.location())
+                    .with("executed", false));
             try {
                 new StoreSurvey(cluster, report, id -> ids == null || ids.contains(id)).run(store, topics, action);
             } finally {
                 report.print();
+                result.add(action::addTotals);
             }
-            out.println();
-            out.println(action.summary());
+            if (options.execute) {
+                result.setExecuted();
+            }
+            result.text().println();
+            result.println(action.summary());
         }
         return report.hasProblems() ? PROBLEMS : SUCCESS;
     }
@@ -175,8 +195,10 @@ public final class TierCommand extends AdminTool {
                         String value = config.get(name).value();
                         if (!value.equals("-1")
                                 && !value.equals(expected.configs().get(name))) {
-                            report.problem(expected.name() + " has " + name + "=" + value
-                                    + ", so it loses records. Set it to -1.");
+                            report.problem(Problem.of(
+                                    expected.name(),
+                                    expected.name() + " has " + name + "=" + value
+                                            + ", so it loses records. Set it to -1."));
                         }
                     }
                 });

@@ -5,6 +5,7 @@ import static io.barnabas.common.Quantities.count;
 import io.barnabas.storage.tier.ObjectKey;
 import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.tier.StoreWorkers.Inspection;
 import java.io.IOException;
@@ -62,8 +63,10 @@ final class Verification implements StoreSurvey.Action {
         }
         List<String> gaps = partition.gaps(partition.finished());
         if (!gaps.isEmpty()) {
-            report.problem(partition.log().partition() + " has no recorded segment for the offsets " + Report.some(gaps)
-                    + ". Run --rebuild.");
+            report.problem(Problem.of(
+                    partition.log().partition(),
+                    partition.log().partition() + " has no recorded segment for the offsets " + Report.some(gaps)
+                            + ". Run --rebuild."));
         }
         LostRange.report(report, partition, store.unrecorded(partition));
     }
@@ -88,8 +91,11 @@ final class Verification implements StoreSurvey.Action {
             intact++;
         } else if (!state.equals("replaced")) {
             faulty++;
-            report.problem("Offsets " + segment.startOffset() + " to " + segment.endOffset() + " of "
-                    + segment.partition() + " are " + state + ": " + key + ".*");
+            report.range(segment.partition(), segment.startOffset(), segment.endOffset(), state);
+            report.problem(Problem.of(
+                    segment.partition(),
+                    "Offsets " + segment.startOffset() + " to " + segment.endOffset() + " of " + segment.partition()
+                            + " are " + state + ": " + key + ".*"));
         }
     }
 

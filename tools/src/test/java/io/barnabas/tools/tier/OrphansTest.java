@@ -79,6 +79,12 @@ class OrphansTest extends TierFixture {
         assertEquals(List.of(), run((workers, report) -> new Orphans(workers, report, false, false, nowMs)));
         assertSaid("Nothing has changed. --execute deletes 1 segment");
         assertFalse(output.contains("last copy"), output);
+        assertEquals(
+                """
+                {"totals":[{"topic":"orders","topicId":"AAAAAAAAAAEAAAAAAAAAAQ","state":"TO_DELETE",\
+                "reason":"its deletion is recorded","segmentCount":1,"sizeBytes":352}],"ranges":[],"problemCount":0,\
+                "problems":[],"ignoredCount":0,"segments":null,"ignored":null,"lastCopyBytes":0}""",
+                json);
         nowMs -= TimeUnit.HOURS.toMillis(2);
         assertEquals(List.of(), delete(false));
         assertSaid("kept for a day");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.message.DescribeClusterResponseData;
 import io.barnabas.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 import io.barnabas.common.message.DescribeTierResponseData;
@@ -11,12 +12,17 @@ import io.barnabas.common.message.DescribeTierResponseData.TieredReplica;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
 import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.tools.CapturedResult;
 import io.barnabas.tools.ScriptedBroker;
+import io.barnabas.tools.ScriptedCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,6 +60,42 @@ class StatusReportTest {
             assertEquals(foreign > 0 ? 2 : 0, exitCode, said);
             assertEquals(foreign > 0, said.contains("With foreign remote segments: orders-0."), said);
             assertTrue(said.contains("Not tiered, but still with remote segments:\n  orders\n"), said);
+        }
+    }
+
+    @Test
+    void shouldPrintThePartitionsAsJson() throws IOException {
+        try (ScriptedCluster cluster = new ScriptedCluster()) {
+            // Given
+            cluster.addPartition("orders", 1);
+            var replica = new TieredReplica()
+                    .setTopic("orders")
+                    .setIsLeader(true)
+                    .setLocalBytes(1)
+                    .setRemoteBytes(2)
+                    .setRemoteSegments(3)
+                    .setLagBytes(4)
+                    .setProblem("The store is full.");
+            cluster.serve(ApiKeys.DESCRIBE_TIER, (broker, request) -> new DescribeTierResponseData()
+                    .setReplicas(broker == 1 ? List.of(replica) : List.of()));
+            var captured = new CapturedResult(OutputStream.nullOutputStream());
+            Map<String, String> settings = Map.of("bootstrap.servers", cluster.bootstrap());
+
+            // When
+            try (Admin admin = Admin.create(settings)) {
+                var orders =
+                        admin.describeTopics(List.of("orders")).get("orders").join();
+                new StatusReport(captured.result, admin, settings).print(List.of(orders), Set.of());
+            }
+
+            // Then
+            assertEquals(
+                    """
+                {"partitions":[{"topic":"orders","partition":0,"leader":1,"localBytes":1,"remoteBytes":2,\
+                "remoteSegments":3,"copyLagBytes":4,"logStartOffset":null,"localStartOffset":null,\
+                "lastCopiedOffset":null,"logEndOffset":null}],"switchedOff":[],"withForeignSegments":[],\
+                "problems":[{"topic":"orders","partition":0,"message":"orders-0 on broker 1: The store is full."}]}""",
+                    captured.json());
         }
     }
 }

@@ -11,9 +11,9 @@ import io.barnabas.storage.tier.RemoteSegment;
 import io.barnabas.storage.tier.RemoteSegment.State;
 import io.barnabas.storage.tier.SegmentFiles;
 import io.barnabas.storage.tier.StoreSettings;
+import io.barnabas.tools.CapturedResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -31,6 +31,7 @@ abstract class TierFixture {
     Path bucket;
     BuiltInStore store;
     String output;
+    String json;
     boolean hasProblems;
     /** The content of the next copies. */
     SegmentFiles files;
@@ -110,12 +111,15 @@ abstract class TierFixture {
     List<String> run(BiFunction<StoreWorkers, TierReport, StoreSurvey.Action> create) throws Exception {
         int before = cluster.records.size();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        TierReport report = new TierReport(new PrintStream(out, true, UTF_8), false, false);
+        CapturedResult captured = new CapturedResult(out);
+        TierReport report = new TierReport(captured.result, false);
         try (StoreWorkers workers = new StoreWorkers(store)) {
             StoreSurvey.Action action = create.apply(workers, report);
             new StoreSurvey(cluster, report, id -> true)
                     .run(store, cluster.topic(FakeCluster.TOPIC_ID).stream().toList(), action);
             report.print();
+            captured.result.add(action::addTotals);
+            json = captured.json();
             output = (out.toString(UTF_8) + action.summary()).replaceAll(" +", " ");
             hasProblems = report.hasProblems();
         }

@@ -1,6 +1,7 @@
 package io.barnabas.tools.tier;
 
 import static io.barnabas.storage.tier.RemoteSegment.State.DELETE_STARTED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -46,6 +47,25 @@ class VerificationTest extends TierFixture {
 
         assertFalse(hasProblems, output);
         assertSaid("replaced");
+    }
+
+    @Test
+    void shouldHaveTheMissingOffsetsInItsJson() throws Exception {
+        Files.delete(logOf(finish(copy(0, 9))));
+        finish(copy(10, 49));
+
+        verify(false);
+
+        assertEquals(
+                """
+                {"totals":[{"topic":"orders","topicId":"AAAAAAAAAAEAAAAAAAAAAQ","state":"INTACT","reason":null,\
+                "segmentCount":1,"sizeBytes":100},{"topic":"orders","topicId":"AAAAAAAAAAEAAAAAAAAAAQ",\
+                "state":"MISSING","reason":null,"segmentCount":1,"sizeBytes":100}],"ranges":[{"topic":"orders",\
+                "partition":0,"firstOffset":0,"lastOffset":9,"state":"MISSING"}],"problemCount":1,\
+                "problems":[{"topic":"orders","partition":0,\
+                "message":"Offsets 0 to 9 of orders-0 are missing: ours/AAAAAAAAAAEAAAAAAAAAAQ/0/00000000000000000000-AAAAAAAAAAIAAAAAAAAAAQ.*"}],\
+                "ignoredCount":0,"segments":null,"ignored":null}""",
+                json);
     }
 
     @Test

@@ -74,7 +74,12 @@ class TierCommandIT {
     void shouldRebuildLostMetadataBesideARunningBroker() throws Exception {
         // Given
         expect(0, tier("--status"), TOPIC);
-        expect(0, tier("--status", "--topic", METADATA), METADATA + " is not tiered");
+        expect(
+                0,
+                tier("--status", "--topic", METADATA, "--topic", TOPIC, "--json"),
+                METADATA + " is not tiered",
+                "\"logStartOffset\":0,",
+                "\"logEndOffset\":" + EVENTS + "}");
         expect(0, tier("--verify", "--checksums"), "Intact by checksums");
         List<Path> objects = ageObjects();
 
@@ -91,7 +96,12 @@ class TierCommandIT {
         expect(2, tier("--verify"), "has no recorded segment for the offsets 0 to");
         expect(0, tier("--orphans", "--execute"), "kept: unrecorded");
         expect(0, tier("--orphans", "--topic-id", topicId(), "--execute"), "None of them can be deleted.");
-        expect(0, tier("--rebuild"), "Nothing has changed.");
+        expect(
+                0,
+                tier("--rebuild", "--json"),
+                "Nothing has changed.",
+                "\"executed\":false",
+                "\"state\":\"TO_RESTORE\"");
         assertTrue(objects.stream().allMatch(Files::exists));
 
         expect(0, tier("--rebuild", "--execute"), "Restored ");
