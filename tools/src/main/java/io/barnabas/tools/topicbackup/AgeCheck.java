@@ -2,10 +2,11 @@ package io.barnabas.tools.topicbackup;
 
 import io.barnabas.common.Quantities;
 import io.barnabas.storage.file.PlatformFiles;
+import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 
 /** {@code --check}: tells monitoring whether each topic has a complete copy that is new enough. */
 final class AgeCheck extends Report {
+    private final StepwiseResult result;
     private final String url;
     private final long maxAgeMs;
 
@@ -24,8 +26,9 @@ final class AgeCheck extends Report {
     private final SortedMap<String, Long> completeMs = new TreeMap<>();
 
     /** @param runs the {@link CurrentRuns}; not empty */
-    AgeCheck(String url, List<Run> runs, Selection selection, long maxAgeMs, PrintStream out) {
-        super(out);
+    AgeCheck(String url, List<Run> runs, Selection selection, long maxAgeMs, StepwiseResult result) {
+        super(result.text());
+        this.result = result;
         this.url = url;
         this.maxAgeMs = maxAgeMs;
         Set<String> names = new TreeSet<>(selection.named());
@@ -65,13 +68,23 @@ final class AgeCheck extends Report {
     /** Prints the result, and returns whether all copies are new enough. */
     boolean print(long nowMs) {
         List<String> outdated = completeMs.entrySet().stream()
-                .filter(topic -> topic.getValue() == 0 || nowMs - topic.getValue() > maxAgeMs)
+                .filter(topic -> isTooOld(topic.getValue(), nowMs))
                 .map(topic -> topic.getKey() + ": " + (topic.getValue() == 0 ? "none" : Run.time(topic.getValue())))
                 .toList();
         out.println("Checked " + Quantities.count(completeMs.size(), "topic") + " in " + url + ". "
                 + (outdated.isEmpty() ? "Each has a complete copy that is new enough." : "THE BACKUP IS TOO OLD."));
         sentences("The newest complete copies that are too old", outdated);
+        result.add(json -> json.with("ok", outdated.isEmpty())
+                .with("maxAgeMs", maxAgeMs)
+                .withEach("topics", completeMs, (topic, ms) -> new JsonObject()
+                        .with("topic", topic)
+                        .with("completeMs", ms == 0 ? null : ms)
+                        .with("tooOld", isTooOld(ms, nowMs))));
         return outdated.isEmpty();
+    }
+
+    private boolean isTooOld(long copyMs, long nowMs) {
+        return copyMs == 0 || nowMs - copyMs > maxAgeMs;
     }
 
     /**

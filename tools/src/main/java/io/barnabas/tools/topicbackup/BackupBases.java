@@ -3,6 +3,7 @@ package io.barnabas.tools.topicbackup;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.tier.ObjectStore;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -96,7 +97,7 @@ final class BackupBases {
 
     /** Chooses the runs to continue, and announces this run. Returns its id. */
     String begin(String clusterId, Set<String> names) throws IOException {
-        current = CurrentRuns.read(store, damage -> report.warnings.add(damage.getMessage()));
+        current = CurrentRuns.read(store, damage -> report.warnings.add(Problem.of(damage.getMessage())));
         List<Run> runs = current.runs();
         runs.forEach(run -> throwIfOtherCluster(run.clusterId(), clusterId));
         if (names.isEmpty() && options.selection().hasChoice()) {
@@ -134,7 +135,7 @@ final class BackupBases {
                     }
                 });
             } catch (UnusableException e) {
-                report.warnings.add(e.getMessage() + " This run has copied its topics from the start.");
+                report.warnings.add(Problem.of(e.getMessage() + " This run has copied its topics from the start."));
             }
         }
         findMissingObjects();
@@ -198,7 +199,8 @@ final class BackupBases {
         for (SavedTopic topic : previous.values()) {
             String defect = defectOf(topic.chunks(), present);
             if (defect != null) {
-                report.warnings.add("Objects with older records of " + topic.name() + " are " + defect + ".");
+                report.warnings.add(Problem.of(
+                        topic.name(), "Objects with older records of " + topic.name() + " are " + defect + "."));
                 report.fullCopies.put(topic.name(), "objects are missing, damaged or archived");
             }
         }

@@ -4,9 +4,11 @@ import io.barnabas.cli.BaseCommand;
 import io.barnabas.common.Quantities;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.RetentionFreeze;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,11 +38,14 @@ final class BackupReport extends Report {
     /** The interrupted runs whose objects this run uses. */
     final Set<String> resumedRuns = new TreeSet<>(Run.ORDER);
 
-    final List<String> warnings = new ArrayList<>();
+    final List<Problem> warnings = new ArrayList<>();
     final List<String> groupFailures = new ArrayList<>();
 
-    BackupReport(PrintStream out) {
-        super(out);
+    private final StepwiseResult result;
+
+    BackupReport(StepwiseResult result) {
+        super(result.text());
+        this.result = result;
     }
 
     /** Whether the copy of a saved topic has all its records and the offsets of all groups. */
@@ -62,6 +67,7 @@ final class BackupReport extends Report {
 
     /** Prints the findings of a run that has no topic, and returns the failure to throw. */
     TerseException nothingSaved() {
+        result.add(json -> json.with("run", null));
         printFindings();
         out.println();
         return new TerseException("No topic could be saved, so there is no new run.");
@@ -94,6 +100,18 @@ final class BackupReport extends Report {
                                     + ". A restore of its transactional topics needs --allow-inconsistent.");
         }
         fullCopies.keySet().removeAll(skipped.keySet());
+        result.add(json -> json.putAll(run.json()
+                .with("groupCount", groupCount)
+                .with("addedRecords", addedRecords)
+                .with("resumedRuns", resumedRuns)
+                .withEach("topics", saved, topic -> new JsonObject()
+                        .with("topic", topic.name())
+                        .with("partitionCount", topic.partitions().size())
+                        .with("records", topic.records())
+                        .with("sizeBytes", topic.bytes())
+                        .with("complete", isComplete(topic.name()))
+                        .with("frozen", RetentionFreeze.isIn(topic.settings()))
+                        .with("fullCopyReason", fullCopies.get(topic.name())))));
         sentences("Copied from the start", lines(fullCopies));
         sentences(
                 "Topics that still have a retention freeze, so their own retention is not saved",
@@ -102,7 +120,12 @@ final class BackupReport extends Report {
     }
 
     private void printFindings() {
-        sentences("Warnings", warnings);
+        result.add(json -> json.withEach("notSaved", skipped, (topic, reason) -> Problem.of(topic, reason)
+                        .json())
+                .withEach("heldBack", endingAt(OpenTransaction.HOLDING_BACK), JsonObject::ofPartition)
+                .with("groupsNotSaved", groupFailures)
+                .withEach("warnings", warnings, Problem::json));
+        sentences("Warnings", Problem.messages(warnings));
         sentences("Topics that were NOT SAVED", lines(skipped));
         sentences(
                 "Partitions whose records behind an open transaction were NOT SAVED."

@@ -2,8 +2,9 @@ package io.barnabas.tools.topicbackup;
 
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.tools.Problem;
+import io.barnabas.tools.StepwiseResult;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +33,13 @@ final class BackupRun {
             Admin admin,
             Map<String, String> clientSettings,
             Transfer transfer,
-            PrintStream out) {
+            StepwiseResult result) {
         this.options = options;
         this.store = store;
         this.admin = admin;
         this.clientSettings = clientSettings;
         this.transfer = transfer;
-        this.report = new BackupReport(out);
+        this.report = new BackupReport(result);
         this.bases = new BackupBases(options, store, report);
         this.source = new Source(admin, report.skipped);
     }
@@ -136,8 +137,10 @@ final class BackupRun {
             Accidents.between(bases.previous(name), topic, System.currentTimeMillis(), store)
                     .ifPresent(what -> {
                         accidents.add(new Run.Accident(base.id(), what));
-                        report.warnings.add("The topic " + name + " " + what + ". Run " + base.id()
-                                + " has its records from before, and --prune keeps that run.");
+                        report.warnings.add(Problem.of(
+                                name,
+                                "The topic " + name + " " + what + ". Run " + base.id()
+                                        + " has its records from before, and --prune keeps that run."));
                     });
         }
         Long completeMs = null;

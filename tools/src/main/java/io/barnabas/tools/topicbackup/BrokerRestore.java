@@ -12,6 +12,7 @@ import io.barnabas.storage.log.checkpoint.CleanShutdownFile;
 import io.barnabas.storage.log.checkpoint.MetaProperties;
 import io.barnabas.storage.log.checkpoint.OffsetCheckpointFile;
 import io.barnabas.storage.log.segment.LogFileNames;
+import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -96,9 +97,16 @@ final class BrokerRestore {
         return logsByDir.entrySet().stream()
                 .map(each ->
                         each.getKey() + ": " + Quantities.count(each.getValue().size(), "log") + " with "
-                                + Quantities.bytes(each.getValue().stream()
-                                        .mapToLong(log -> log.saved().bytes())
-                                        .sum()))
+                                + Quantities.bytes(ClusterPlan.Log.bytes(each.getValue())))
+                .toList();
+    }
+
+    List<JsonObject> json() {
+        return logsByDir.entrySet().stream()
+                .map(each -> new JsonObject()
+                        .with("logDir", each.getKey().toString())
+                        .with("logCount", each.getValue().size())
+                        .with("sizeBytes", ClusterPlan.Log.bytes(each.getValue())))
                 .toList();
     }
 

@@ -66,6 +66,10 @@ record ClusterPlan(
         SavedPartition saved() {
             return topic.partitions().get(name.partition());
         }
+
+        static long bytes(List<Log> logs) {
+            return logs.stream().mapToLong(log -> log.saved().bytes()).sum();
+        }
     }
 
     /**

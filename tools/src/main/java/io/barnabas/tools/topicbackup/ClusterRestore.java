@@ -6,25 +6,30 @@ import io.barnabas.common.ShellWord;
 import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.Tool;
 import io.barnabas.tools.zookeeperbackup.NewCluster;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /** The three steps of a restore as a new cluster: the plan file, the logs of each broker, and the znodes. */
 final class ClusterRestore extends Report {
+    private final StepwiseResult result;
     private final TopicBackupOptions options;
 
-    ClusterRestore(TopicBackupOptions options, PrintStream out) {
-        super(out);
+    ClusterRestore(TopicBackupOptions options, StepwiseResult result) {
+        super(result.text());
+        this.result = result;
         this.options = options;
     }
 
@@ -44,14 +49,19 @@ final class ClusterRestore extends Report {
         notes.add(
                 "Each record keeps its offset. Groups continue at the offsets that they had committed in the run that is named, unless a note above says otherwise.");
         notes.add("The backup does not know of erasures since its last run. Request those again in the new cluster.");
-        RestoreReport report = new RestoreReport(options, point, out);
+        RestoreReport report = new RestoreReport(options, point, result);
         report.print("Restore from " + store.url() + " as a new cluster, with new topic ids.", replicas, notes);
+        Map<Integer, List<ClusterPlan.Log>> byBroker = new TreeMap<>();
+        plan.brokers().forEach(broker -> byBroker.put(broker, plan.logsOf(broker)));
+        result.add(json -> json.with("clusterId", null).withEach("brokers", byBroker, (broker, logs) -> new JsonObject()
+                .with("brokerId", broker)
+                .with("logCount", logs.size())
+                .with("sizeBytes", ClusterPlan.Log.bytes(logs))));
         report.throwIfNotAllowed(encrypted, Map.of());
         for (int broker : plan.brokers()) {
-            List<ClusterPlan.Log> logs = plan.logsOf(broker);
+            List<ClusterPlan.Log> logs = byBroker.get(broker);
             out.println("Broker " + broker + " gets " + Quantities.count(logs.size(), "log") + " with "
-                    + Quantities.bytes(
-                            logs.stream().mapToLong(log -> log.saved().bytes()).sum()) + ", including those of "
+                    + Quantities.bytes(ClusterPlan.Log.bytes(logs)) + ", including those of "
                     + InternalTopics.GROUP_METADATA + ".");
         }
         if (!options.execute) {
@@ -64,6 +74,7 @@ final class ClusterRestore extends Report {
             throw new TerseException(
                     options.plan + " exists, and brokers may have been restored from it.", "choose another name.");
         }
+        result.add(json -> json.with("clusterId", plan.clusterId()).with("executed", true));
         out.println("Wrote the plan for the cluster " + plan.clusterId() + " to " + options.plan + ".");
         out.println("Copy it to each broker's machine, and run this there as the broker's user:");
         out.println("  bin/kafka-backup.sh --from " + ShellWord.quote(store.url()) + options.storeOptions()
@@ -88,6 +99,11 @@ final class ClusterRestore extends Report {
                 config.logDirs().stream().map(Path::toAbsolutePath).toList());
         out.println("Broker " + config.brokerId() + " of the new cluster " + plan.clusterId() + " gets these logs:");
         restore.describe().forEach(line -> out.println("  " + line));
+        result.add(json -> json.with("clusterId", plan.clusterId())
+                .with("brokerId", config.brokerId())
+                .with("logDirs", restore.json())
+                .with("inventory", null)
+                .with("executed", false));
         if (!options.execute) {
             out.println("Nothing was changed. --execute writes them.");
             return;
@@ -95,6 +111,7 @@ final class ClusterRestore extends Report {
         restore.execute(store, transfer);
         Path inventory = options.plan.resolveSibling("broker-" + config.brokerId() + ".inventory");
         NewCluster.writeInventory(config, inventory, System.currentTimeMillis());
+        result.add(json -> json.with("inventory", inventory.toString()).with("executed", true));
         out.println("Wrote the logs, and their inventory to " + inventory + ". DO NOT START THE BROKER YET.");
         out.println("Copy the inventories of all brokers to one machine, and run this there:");
         out.println("  bin/kafka-backup.sh --restore-zookeeper "
@@ -109,8 +126,15 @@ final class ClusterRestore extends Report {
                 plan.clusterId(), plan.brokers(), plan.metadata(), options.inventories, System.currentTimeMillis());
         Map<String, String> tls = options.tlsFile == null ? Map.of() : Tool.propertiesFrom(options.tlsFile);
         cluster.write(options.restoreZooKeeper, tls, options.execute);
+        result.add(json -> json.with("clusterId", plan.clusterId())
+                .with("brokerIds", plan.brokers())
+                .withEach("expiring", cluster.expiring(), Problem::json)
+                .with("allowsEveryone", cluster.allowsEveryone())
+                .with("executed", options.execute));
         out.println("The brokers " + plan.brokers() + " have all logs of the new cluster " + plan.clusterId() + ".");
-        sentences("Records that the end of the retention freeze would delete, from each replica", cluster.expiring());
+        sentences(
+                "Records that the end of the retention freeze would delete, from each replica",
+                Problem.messages(cluster.expiring()));
         out.println();
         if (cluster.allowsEveryone()) {
             out.println("The brokers have allow.everyone.if.no.acl.found=true, so EVERY USER MAY READ, WRITE AND DELETE"

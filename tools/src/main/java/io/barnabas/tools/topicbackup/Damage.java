@@ -1,7 +1,9 @@
 package io.barnabas.tools.topicbackup;
 
+import io.barnabas.common.TopicPartition;
 import io.barnabas.common.record.RecordBatch;
 import io.barnabas.storage.tier.ObjectStore;
+import io.barnabas.tools.JsonObject;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -10,6 +12,18 @@ import java.util.Map;
 
 /** Searches objects with records for damage, which {@link BackupStore#damage} then names. */
 final class Damage {
+    /** The offsets that a damaged object has. Both ends are inclusive. */
+    record Range(TopicPartition partition, long first, long last) {
+        JsonObject json() {
+            return JsonObject.ofPartition(partition).with("firstOffset", first).with("lastOffset", last);
+        }
+
+        @Override
+        public String toString() {
+            return partition + ", offsets " + first + " to " + last;
+        }
+    }
+
     private Damage() {}
 
     static void search(BackupStore store, List<Chunk> chunks, Transfer transfer)
@@ -53,14 +67,12 @@ final class Damage {
     }
 
     /** Returns the chunks of a topic whose objects have been found damaged, each with its partition and offsets. */
-    static Map<Chunk, String> in(BackupStore store, SavedTopic topic) {
-        Map<Chunk, String> ranges = new LinkedHashMap<>();
+    static Map<Chunk, Range> in(BackupStore store, SavedTopic topic) {
+        Map<Chunk, Range> ranges = new LinkedHashMap<>();
         for (int index = 0; index < topic.partitions().size(); index++) {
             for (Chunk chunk : topic.partitions().get(index).chunks()) {
                 if (store.damage().containsKey(chunk.key())) {
-                    ranges.put(
-                            chunk,
-                            topic.name() + "-" + index + ", offsets " + chunk.from() + " to " + (chunk.to() - 1));
+                    ranges.put(chunk, new Range(new TopicPartition(topic.name(), index), chunk.from(), chunk.to() - 1));
                 }
             }
         }

@@ -11,9 +11,11 @@ import io.barnabas.common.Quantities;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.metadata.RetentionFreeze;
 import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +38,7 @@ final class FreezeEnd extends Report {
 
     private static final int NAME_BITS = 24;
 
+    private final StepwiseResult result;
     private final TopicBackupOptions options;
     private final BackupStore store;
     private final Admin admin;
@@ -44,10 +47,26 @@ final class FreezeEnd extends Report {
     private final Map<String, Map<String, SavedTopic>> indexes = new HashMap<>();
 
     /** A topic whose freeze ends, with its settings afterwards. */
-    private record Ending(SavedTopic after, String run, List<AlterConfigOp> changes, String loss) {}
+    private record Ending(SavedTopic after, String run, List<AlterConfigOp> changes, long expired, String loss) {
+        JsonObject json() {
+            return new JsonObject()
+                    .with("topic", after.name())
+                    .with("run", run)
+                    .with("retentionMs", limit(LogConfigKeys.RETENTION_MS))
+                    .with("retentionBytes", limit(LogConfigKeys.RETENTION_BYTES))
+                    .with("expiredRecords", expired)
+                    .with("deletes", loss);
+        }
 
-    FreezeEnd(TopicBackupOptions options, BackupStore store, Admin admin, PrintStream out) {
-        super(out);
+        private Long limit(String setting) {
+            long limit = after.retention(setting);
+            return limit >= RetentionFreeze.NO_LIMIT ? null : limit;
+        }
+    }
+
+    FreezeEnd(TopicBackupOptions options, BackupStore store, Admin admin, StepwiseResult result) {
+        super(result.text());
+        this.result = result;
         this.options = options;
         this.store = store;
         this.admin = admin;
@@ -99,6 +118,10 @@ final class FreezeEnd extends Report {
                         .map(each -> each.after.name() + ": " + each.loss)
                         .toList());
         int ended = options.execute ? execute(endings) : 0;
+        result.add(json -> json.withEach("topics", endings, Ending::json)
+                .withEach("leftOut", leftOut, (topic, reason) -> Problem.of(topic, reason)
+                        .json())
+                .with("executed", options.execute));
         sentences(
                 "Topics that were LEFT OUT",
                 leftOut.entrySet().stream()
@@ -186,7 +209,7 @@ final class FreezeEnd extends Report {
             all += ends[index] - starts[index];
             expired += (firstKept[index] < 0 ? ends[index] : firstKept[index]) - starts[index];
         }
-        return new Ending(after, run.id(), changes, loss(after, expiredBeforeMs, expired, all));
+        return new Ending(after, run.id(), changes, expired, loss(after, expiredBeforeMs, expired, all));
     }
 
     private long[] offsets(String topic, int count, OffsetSpec spec) throws ExecutionException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.barnabas.tools.topicbackup;
 
+import io.barnabas.tools.Problem;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,11 +39,13 @@ final class KnownTopics {
     }
 
     /** Returns a warning for each selected topic that is gone. */
-    List<String> deleted(Predicate<String> isSelected, Set<String> existing) {
+    List<Problem> deleted(Predicate<String> isSelected, Set<String> existing) {
         return names.stream()
                 .filter(name -> isSelected.test(name) && !existing.contains(name))
-                .map(name -> "The topic " + name + " was deleted, or this user may no longer see it. Run "
-                        + Run.lastWith(name, runs).orElseThrow().id() + " has its last copy.")
+                .map(name -> Problem.of(
+                        name,
+                        "The topic " + name + " was deleted, or this user may no longer see it. Run "
+                                + Run.lastWith(name, runs).orElseThrow().id() + " has its last copy."))
                 .toList();
     }
 

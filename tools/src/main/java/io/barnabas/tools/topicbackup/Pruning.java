@@ -4,10 +4,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.common.Quantities;
 import io.barnabas.storage.tier.ObjectStore;
+import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,13 +28,15 @@ final class Pruning extends Report {
     /** A run that has written nothing for so long has been killed. */
     static final long ABANDONED_MS = Duration.ofDays(1).toMillis();
 
+    private final StepwiseResult result;
     private final BackupStore store;
 
     /** For each old run that is kept, the topics for which it is kept, each with the reason. */
     private final Map<String, SortedMap<String, String>> reasons = new TreeMap<>(Run.ORDER);
 
-    Pruning(BackupStore store, PrintStream out) {
-        super(out);
+    Pruning(BackupStore store, StepwiseResult result) {
+        super(result.text());
+        this.result = result;
         this.store = store;
     }
 
@@ -91,6 +94,8 @@ final class Pruning extends Report {
         // This also finds a damaged index before anything is deleted.
         garbage.spareNeeded(doomed, partial);
         print(runs, old, abandoned);
+        result.add(json -> json.with("unfinishedRuns", garbage.unfinished()));
+        addGarbage(garbage, false);
         sentences(
                 "Unfinished runs. For a day after their last write, they keep their objects and those of the runs that they continue",
                 garbage.unfinished());
@@ -106,6 +111,7 @@ final class Pruning extends Report {
         garbage.spareNeeded(Set.of(), partial);
         transfer.forEach("objects", garbage.keys(), store::delete);
         printResult(describe(doomed, garbage));
+        addGarbage(garbage, true);
     }
 
     private List<Run> chooseOld(List<Run> runs, long keepMs, Predicate<String> givenUp, long nowMs) {
@@ -168,7 +174,23 @@ final class Pruning extends Report {
         }
     }
 
+    private void addGarbage(Garbage garbage, boolean isDeleted) {
+        result.add(json -> json.with("objectCount", garbage.keys().size())
+                .with("sizeBytes", garbage.bytes())
+                .with("versionsKept", isDeleted ? store.hasKeptVersions() : null)
+                .with("executed", isDeleted));
+    }
+
     private void print(List<Run> runs, List<Run> old, List<String> abandoned) {
+        boolean losesLastCut = old.stream().anyMatch(Run::hasCut)
+                && runs.stream().filter(Run::hasCut).allMatch(old::contains);
+        result.add(json -> json.with("keptRunCount", runs.size() - old.size())
+                .withEach("oldRuns", old, Run::json)
+                .with("abandonedRuns", abandoned)
+                .withEach("partlyKeptRuns", reasons, (id, topics) -> new JsonObject()
+                        .with("run", id)
+                        .with("topics", topics.keySet()))
+                .with("losesLastCut", losesLastCut));
         out.println("Keeping " + Quantities.count(runs.size() - old.size()) + " of "
                 + Quantities.count(runs.size(), "run") + " in " + store.url() + ".");
         sentences(
@@ -176,8 +198,7 @@ final class Pruning extends Report {
                 old.stream()
                         .map(run -> run.id() + ", from " + Run.time(run.endedMs()))
                         .toList());
-        if (old.stream().anyMatch(Run::hasCut)
-                && runs.stream().filter(Run::hasCut).allMatch(old::contains)) {
+        if (losesLastCut) {
             out.println("NO RUN WITH A CUT STAYS. A restore of transactional topics then needs --allow-inconsistent.");
         }
         sentences("Runs that never finished, and have written nothing for a day", abandoned);

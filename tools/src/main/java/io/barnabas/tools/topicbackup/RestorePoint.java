@@ -4,6 +4,7 @@ import io.barnabas.common.Quantities;
 import io.barnabas.common.record.Record;
 import io.barnabas.metadata.RetentionFreeze;
 import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
@@ -35,6 +36,8 @@ final class RestorePoint {
 
     /** The keys of the damaged objects that are left out. */
     private final Set<String> lost = new HashSet<>();
+
+    private final List<Damage.Range> lostRanges = new ArrayList<>();
 
     /** The run that decides which topics there are. */
     private final Run main;
@@ -306,13 +309,26 @@ final class RestorePoint {
     }
 
     /** Does without the records of a damaged object. */
-    void leaveOut(Chunk chunk, String note) {
+    void leaveOut(Chunk chunk, Damage.Range offsets, String note) {
         lost.add(chunk.key());
+        lostRanges.add(offsets);
         notes.add(note);
+    }
+
+    List<Damage.Range> lostRanges() {
+        return lostRanges;
     }
 
     String clusterId() {
         return main.clusterId();
+    }
+
+    JsonObject originJson(String topic) {
+        Growing each = topics.get(topic);
+        return new JsonObject()
+                .with("topic", topic)
+                .with("run", each.base == null ? null : each.base.id())
+                .with("laterRecords", each.base == null || each.hasLaterRecords);
     }
 
     /** Names the origin of a topic's records, for the plan. */

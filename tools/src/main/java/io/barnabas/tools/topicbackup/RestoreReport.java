@@ -3,8 +3,8 @@ package io.barnabas.tools.topicbackup;
 import io.barnabas.common.Quantities;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.Report.Column;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +12,13 @@ import java.util.function.ToIntFunction;
 
 /** Prints the plan of a restore, and refuses one that needs the operator's consent. */
 final class RestoreReport extends Report {
+    private final StepwiseResult result;
     private final TopicBackupOptions options;
     private final RestorePoint point;
 
-    RestoreReport(TopicBackupOptions options, RestorePoint point, PrintStream out) {
-        super(out);
+    RestoreReport(TopicBackupOptions options, RestorePoint point, StepwiseResult result) {
+        super(result.text());
+        this.result = result;
         this.options = options;
         this.point = point;
     }
@@ -47,6 +49,15 @@ final class RestoreReport extends Report {
                     + some(fewer) + ".");
         }
         notes.addAll(own);
+        result.add(json -> json.withEach("topics", point.topics(), topic -> point.originJson(topic.name())
+                        .with("restoredAs", options.newName == null ? topic.name() : options.newName)
+                        .with("partitionCount", topic.partitions().size())
+                        .with("replicationFactor", replicas.applyAsInt(topic))
+                        .with("records", topic.records())
+                        .with("sizeBytes", topic.bytes()))
+                .withEach("losses", point.lostRanges(), Damage.Range::json)
+                .with("notes", notes)
+                .with("executed", false));
         sentences("Read this before you restore", notes);
         out.println();
     }
@@ -57,6 +68,13 @@ final class RestoreReport extends Report {
      */
     void throwIfNotAllowed(List<String> inClear, Map<String, Long> liveErasures) {
         List<String> erased = point.erased(liveErasures);
+        result.add(json -> json.with("erased", erased)
+                .with("unencrypted", inClear)
+                .with(
+                        "inconsistency",
+                        point.inconsistency()
+                                .map(RestorePoint.Inconsistency::problem)
+                                .orElse(null)));
         if (!erased.isEmpty() && !options.allowErased) {
             throw new TerseException(
                     "Records of " + some(erased)

@@ -2,6 +2,7 @@ package io.barnabas.tools.topicbackup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.barnabas.tools.JsonObject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -97,6 +98,22 @@ record Run(
     /** Returns the start of the last run up to this one that has left out nothing of one of its topics, or 0. */
     long completeMs(String topic) {
         return Objects.requireNonNullElse(topics.get(topic).completeMs, hasAllGroups ? startedMs : 0);
+    }
+
+    long records() {
+        return topics.values().stream().mapToLong(Topic::records).sum();
+    }
+
+    /** The form in the output of {@code --json}. It is independent of the stored form. */
+    JsonObject json() {
+        return new JsonObject()
+                .with("run", id)
+                .with("startedMs", startedMs)
+                .with("endedMs", endedMs)
+                .with("topicCount", topics.size())
+                .with("records", records())
+                .with("addedBytes", addedBytes)
+                .with("hasCut", hasCut());
     }
 
     boolean hasCut() {

@@ -57,6 +57,7 @@ final class Salvage {
                 if (options.skipDamagedIn.contains(topic.name()) || (options.skipDamaged && risk.isEmpty())) {
                     point.leaveOut(
                             chunk,
+                            offsets,
                             "LOST: " + loss
                                     + (topic.hasTransactions() ? " This can split transactions, even at a cut." : ""));
                 } else {

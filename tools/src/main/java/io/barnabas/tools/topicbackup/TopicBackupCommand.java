@@ -8,6 +8,8 @@ import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.StoreSettings;
+import io.barnabas.tools.JsonOption;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
@@ -53,6 +55,9 @@ public final class TopicBackupCommand extends AdminTool {
     @Mixin
     final TopicBackupOptions options = new TopicBackupOptions();
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     private final boolean isOnTerminal;
 
     TopicBackupCommand(PrintStream out, PrintStream err, boolean isOnTerminal) {
@@ -67,8 +72,15 @@ public final class TopicBackupCommand extends AdminTool {
     @Override
     public Integer call() throws IOException, ExecutionException, InterruptedException {
         options.check(given());
+        try (StepwiseResult result =
+                new StepwiseResult(json, out, err, options.list || options.verify || options.check)) {
+            return act(result);
+        }
+    }
+
+    private int act(StepwiseResult result) throws IOException, ExecutionException, InterruptedException {
         if (options.restoreZooKeeper != null) {
-            new ClusterRestore(options, out).zooKeeper();
+            new ClusterRestore(options, result).zooKeeper();
             return SUCCESS;
         }
         Transfer transfer = new Transfer(
@@ -79,18 +91,18 @@ public final class TopicBackupCommand extends AdminTool {
             if (options.backup) {
                 Map<String, String> settings = clientSettings();
                 try (Admin admin = Admin.create(settings)) {
-                    return new BackupRun(options, store, admin, settings, transfer, out).run();
+                    return new BackupRun(options, store, admin, settings, transfer, result).run();
                 }
             } else if (options.verify) {
                 Collection<String> runs = options.run == null ? runIds(store) : List.of(chosenRun(store));
-                return new Verification(store, transfer, out).run(runs) ? SUCCESS : FAILURE;
+                return new Verification(store, transfer, result).run(runs) ? SUCCESS : FAILURE;
             } else if (options.check) {
-                return check(store) ? SUCCESS : FAILURE;
+                return check(store, result) ? SUCCESS : FAILURE;
             } else if (options.list) {
-                list(store);
+                list(store, result);
             } else if (options.prune) {
                 Selection named = options.selection();
-                new Pruning(store, out)
+                new Pruning(store, result)
                         .run(
                                 options.keepMs(),
                                 topic -> named.hasChoice() && named.matches(topic),
@@ -98,15 +110,15 @@ public final class TopicBackupCommand extends AdminTool {
                                 System.currentTimeMillis(),
                                 transfer);
             } else if (options.restore) {
-                restore(store, transfer);
+                restore(store, transfer, result);
             } else if (options.endFreeze) {
                 try (Admin admin = Admin.create(clientSettings())) {
-                    return new FreezeEnd(options, store, admin, out).run();
+                    return new FreezeEnd(options, store, admin, result).run();
                 }
             } else if (options.planCluster) {
-                new ClusterRestore(options, out).plan(store, restorePoint(store, transfer));
+                new ClusterRestore(options, result).plan(store, restorePoint(store, transfer));
             } else {
-                new ClusterRestore(options, out).broker(store, transfer);
+                new ClusterRestore(options, result).broker(store, transfer);
             }
         }
         return SUCCESS;
@@ -151,14 +163,14 @@ public final class TopicBackupCommand extends AdminTool {
         return matches.get(0);
     }
 
-    private boolean check(BackupStore store) throws IOException {
+    private boolean check(BackupStore store, StepwiseResult result) throws IOException {
         long maxAgeMs = options.maxAgeMs();
         List<Run> runs = CurrentRuns.read(store, damage -> err.println(damage.getMessage()))
                 .runs();
         if (runs.isEmpty()) {
             throw new TerseException(store.url() + " has no usable run of a backup.");
         }
-        AgeCheck check = new AgeCheck(store.url(), runs, options.selection(), maxAgeMs, out);
+        AgeCheck check = new AgeCheck(store.url(), runs, options.selection(), maxAgeMs, result);
         check.discountDamage(store, runs);
         if (options.metricsFile != null) {
             check.writeMetrics(options.metricsFile);
@@ -166,14 +178,14 @@ public final class TopicBackupCommand extends AdminTool {
         return check.print(System.currentTimeMillis());
     }
 
-    private void list(BackupStore store) throws IOException {
+    private void list(BackupStore store, StepwiseResult result) throws IOException {
         runIds(store);
         List<Run> runs = store.runs(damage -> err.println(damage.getMessage()));
         if (runs.isEmpty()) {
             throw new TerseException("No run can be read.");
         }
         Run shown = options.run == null ? runs.get(runs.size() - 1) : store.summary(chosenRun(store));
-        new Inspection(store, out).list(runs, shown, options.selection());
+        new Inspection(store, result).list(runs, shown, options.selection());
     }
 
     private RestorePoint restorePoint(BackupStore store, Transfer transfer) throws IOException, InterruptedException {
@@ -193,12 +205,12 @@ public final class TopicBackupCommand extends AdminTool {
         return point;
     }
 
-    private void restore(BackupStore store, Transfer transfer)
+    private void restore(BackupStore store, Transfer transfer, StepwiseResult result)
             throws IOException, ExecutionException, InterruptedException {
         RestorePoint point = restorePoint(store, transfer);
         Map<String, String> settings = clientSettings();
         try (Admin admin = Admin.create(settings)) {
-            TopicRestore restore = new TopicRestore(options, store, point, admin, out);
+            TopicRestore restore = new TopicRestore(options, store, point, admin, result);
             restore.plan();
             if (options.execute) {
                 try {
@@ -210,8 +222,8 @@ public final class TopicBackupCommand extends AdminTool {
             }
             restore.printEndOfFreeze();
             if (!options.execute) {
-                out.println();
-                out.println("Nothing was changed. --execute restores the topics.");
+                result.text().println();
+                result.println("Nothing was changed. --execute restores the topics.");
             }
         }
     }

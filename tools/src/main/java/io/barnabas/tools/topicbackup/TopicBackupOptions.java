@@ -328,7 +328,10 @@ final class TopicBackupOptions {
                 .toList()) {
             require(
                     TopicNames.isValid(topic),
-                    topic + " is not the name of a topic. --include takes a regular expression");
+                    topic + " is not the name of a topic"
+                            + (topics.contains(topic) && newName == null
+                                    ? ". --include takes a regular expression"
+                                    : ". A name has up to 249 letters, digits, dots, underscores and hyphens"));
             require(!Source.isInternal(topic), topic + " belongs to the brokers, and is neither saved nor restored");
         }
     }

@@ -10,6 +10,7 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.CorruptRecordException;
 import io.barnabas.common.record.InvalidRecordException;
 import io.barnabas.storage.log.LogConfigKeys;
+import io.barnabas.tools.Problem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,7 +99,9 @@ final class TopicCopies {
                 for (int index = 0; index < live.starts().size(); index++) {
                     TopicPartition partition = new TopicPartition(name, index);
                     partitions.add(results.get(partition));
-                    report.warnings.addAll(copies.get(partition).warnings());
+                    copies.get(partition)
+                            .warnings()
+                            .forEach(warning -> report.warnings.add(Problem.of(partition, warning)));
                     if (copies.get(partition).hasMissedTombstones()) {
                         report.fullCopies.put(name, "compaction may have removed tombstones since the last run");
                     }
@@ -176,11 +179,13 @@ final class TopicCopies {
         List<SavedTopic> merged =
                 new ChunkMerge(store, () -> new ChunkWriter(store, start.id(), objects), transfer).apply(topics);
         for (SavedTopic topic : merged) {
-            Map<Chunk, String> damaged = Damage.in(store, topic);
+            Map<Chunk, Damage.Range> damaged = Damage.in(store, topic);
             Damage.note(store, damaged.keySet());
             damaged.values()
-                    .forEach(offsets -> report.warnings.add("The object with " + offsets
-                            + " is damaged. The next run saves again what the cluster still has."));
+                    .forEach(range -> report.warnings.add(Problem.of(
+                            range.partition(),
+                            "The object with " + range
+                                    + " is damaged. The next run saves again what the cluster still has.")));
         }
         return merged;
     }

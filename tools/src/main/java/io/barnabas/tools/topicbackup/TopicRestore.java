@@ -12,9 +12,9 @@ import io.barnabas.common.Uuid;
 import io.barnabas.metadata.RetentionFreeze;
 import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 
 /** {@code --restore}: creates topics in a running cluster, and produces their saved records. */
 final class TopicRestore extends Report {
+    private final StepwiseResult result;
     private final TopicBackupOptions options;
     private final BackupStore store;
     private final RestorePoint point;
@@ -43,8 +44,10 @@ final class TopicRestore extends Report {
     /** The groups whose offsets are translated. */
     private final SortedSet<String> groups = new TreeSet<>();
 
-    TopicRestore(TopicBackupOptions options, BackupStore store, RestorePoint point, Admin admin, PrintStream out) {
-        super(out);
+    TopicRestore(
+            TopicBackupOptions options, BackupStore store, RestorePoint point, Admin admin, StepwiseResult result) {
+        super(result.text());
+        this.result = result;
         this.options = options;
         this.store = store;
         this.point = point;
@@ -88,12 +91,13 @@ final class TopicRestore extends Report {
         notes.add("Records keep their partition, order and timestamp, but get new offsets, from 0 on.");
         notes.add(
                 "STOP THE PRODUCERS AND CONSUMERS OF THESE TOPICS FIRST. A record from another client stops the restore.");
-        RestoreReport report = new RestoreReport(options, point, out);
+        RestoreReport report = new RestoreReport(options, point, result);
         report.print(
                 "Restore from " + store.url() + " into the cluster " + cluster.clusterId()
                         + (options.newName == null ? "." : ", as the topic " + options.newName + "."),
                 topic -> replicas.get(topic.name()),
                 notes);
+        result.add(json -> json.with("clusterId", cluster.clusterId()).with("groups", groups));
         report.throwIfNotAllowed(
                 targets.stream()
                         .filter(TargetTopic::isDecrypted)
@@ -167,6 +171,7 @@ final class TopicRestore extends Report {
         for (TargetTopic target : targets) {
             target.finish();
         }
+        result.setExecuted();
         out.println("Restored " + Quantities.count(targets.size(), "topic") + " and the offsets of "
                 + Quantities.count(groups.size(), "group") + ". You can start their clients.");
     }

@@ -2,9 +2,9 @@ package io.barnabas.tools.topicbackup;
 
 import io.barnabas.common.Quantities;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,6 +22,7 @@ final class Verification extends Report {
     /** So many objects are collected from the indexes, and then read together. */
     private static final int BATCH = 10_000;
 
+    private final StepwiseResult result;
     private final BackupStore store;
     private final Transfer transfer;
 
@@ -37,10 +38,11 @@ final class Verification extends Report {
     }
 
     /** A damaged object, its offsets in the oldest run that needs it, and all runs that need it. */
-    private record Loss(Chunk chunk, String topic, String offsets, List<String> runs) {}
+    private record Loss(Chunk chunk, String topic, Damage.Range offsets, List<String> runs) {}
 
-    Verification(BackupStore store, Transfer transfer, PrintStream out) {
-        super(out);
+    Verification(BackupStore store, Transfer transfer, StepwiseResult result) {
+        super(result.text());
+        this.result = result;
         this.store = store;
         this.transfer = transfer;
     }
@@ -80,6 +82,16 @@ final class Verification extends Report {
         out.println("Read " + Quantities.count(ids.size() - byIsNewer.get(true).size(), "run") + " with "
                 + Quantities.count(seen.size(), "object") + " of records. "
                 + (isIntact ? "All are intact." : "THE BACKUP IS DAMAGED."));
+        result.add(json -> json.with("intact", isIntact)
+                .with("runs", readable)
+                .with("objectCount", seen.size())
+                .with("notVerified", byIsNewer.get(true))
+                .with("notRestorable", byIsNewer.get(false))
+                .with("damagedCopies", replaceable)
+                .withEach("losses", losses, (key, loss) -> loss.offsets
+                        .json()
+                        .with("runs", loss.runs)
+                        .with("message", store.damage().get(key))));
         sentences("Runs that were not verified", byIsNewer.get(true));
         sentences("Runs that cannot be restored", byIsNewer.get(false));
         sentences("Damaged objects that cost no records, because each has a second copy", replaceable);

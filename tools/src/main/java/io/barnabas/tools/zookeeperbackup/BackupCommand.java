@@ -11,8 +11,10 @@ import io.barnabas.coordination.zookeeper.ZnodeAclMigration;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.PropertiesFile;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.OfflineTool;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -50,6 +52,9 @@ public final class BackupCommand extends OfflineTool {
     @Mixin
     final BackupOptions options = new BackupOptions();
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     BackupCommand(PrintStream out, PrintStream err) {
         super(out, err);
     }
@@ -61,20 +66,26 @@ public final class BackupCommand extends OfflineTool {
     @Override
     public Integer call() throws IOException {
         options.check(given());
+        try (StepwiseResult result = new StepwiseResult(json, out, err, false)) {
+            act(result);
+        }
+        return SUCCESS;
+    }
+
+    private void act(StepwiseResult result) throws IOException {
         if (options.backup != null) {
-            backup();
+            backup(result);
         } else if (options.inventory != null) {
             inventory();
         } else if (options.confirm) {
             // As with kafka-configs.sh, new znodes belong to the client if ZooKeeper knows who it is.
             try (ClusterZnodes zooKeeper = new ClusterZnodes(config(ZnodeAclMigration.isIdentified(config(false))))) {
-                new Confirmation(zooKeeper, out)
+                new Confirmation(zooKeeper, result)
                         .run(options.topics, options.acceptDefaults, options.execute, System.currentTimeMillis());
             }
         } else {
-            restore(options.rebuild ? Backup.NONE : Backup.read(Path.of(options.restore)));
+            restore(options.rebuild ? Backup.NONE : Backup.read(Path.of(options.restore)), result);
         }
-        return SUCCESS;
     }
 
     private ZooKeeperConfig config(boolean setAcl) throws IOException {
@@ -82,7 +93,7 @@ public final class BackupCommand extends OfflineTool {
         return new ZooKeeperConfig(options.zooKeeper, TIMEOUT_MS, TIMEOUT_MS, setAcl, tls);
     }
 
-    private void backup() throws IOException {
+    private void backup(StepwiseResult result) throws IOException {
         long startMs = System.currentTimeMillis();
         ClusterZnodes.Tree tree;
         try (ClusterZnodes zooKeeper = new ClusterZnodes(config(false))) {
@@ -90,10 +101,19 @@ public final class BackupCommand extends OfflineTool {
         }
         Backup backup = new Backup(new Backup.Header(tree.clusterId(), startMs, tree.liveBrokers()), tree.znodes());
         backup.write(Path.of(options.backup));
-        out.println("Saved " + count(tree.znodes().size(), "znode") + " of the cluster " + tree.clusterId() + ", with "
-                + count(backup.children(TopicZNode.PARENT).size(), "topic") + ", in " + options.backup + ".");
-        if (tree.znodes().keySet().stream().noneMatch(ACL.asMatchPredicate())) {
-            out.println("It has no ACLs. Those in a ZooKeeper of their own (authorizer.zookeeper.url) are not saved.");
+        int topics = backup.children(TopicZNode.PARENT).size();
+        boolean hasAcls = tree.znodes().keySet().stream().anyMatch(ACL.asMatchPredicate());
+        result.add(fields -> fields.with("clusterId", tree.clusterId())
+                .with("backupMs", startMs)
+                .with("znodeCount", tree.znodes().size())
+                .with("topicCount", topics)
+                .with("hasAcls", hasAcls)
+                .with("consistent", tree.isConsistent()));
+        result.println("Saved " + count(tree.znodes().size(), "znode") + " of the cluster " + tree.clusterId()
+                + ", with " + count(topics, "topic") + ", in " + options.backup + ".");
+        if (!hasAcls) {
+            result.println(
+                    "It has no ACLs. Those in a ZooKeeper of their own (authorizer.zookeeper.url) are not saved.");
         }
         if (!tree.isConsistent()) {
             err.println(
@@ -114,14 +134,15 @@ public final class BackupCommand extends OfflineTool {
                 + count(inventory.logs().size(), "log") + " in " + String.join(", ", broker.logDirs()) + ".");
     }
 
-    private void restore(Backup backup) throws IOException {
+    private void restore(Backup backup, StepwiseResult result) throws IOException {
         List<Inventory> inventories = new ArrayList<>();
         for (String file : options.inventories) {
             inventories.add(Inventory.read(Path.of(file)));
         }
         Evidence evidence = Evidence.of(backup, inventories, options.brokers, options.lost, System.currentTimeMillis());
         RestorePlan plan = Reconciliation.plan(evidence);
-        print(evidence, plan);
+        print(evidence, plan, result.text());
+        result.add(fields -> plan.addTo(fields, evidence));
         List<String> empty = plan.findings(RestorePlan.Finding.EMPTY);
         if (!empty.isEmpty() && !options.acceptEmpty) {
             throw new TerseException(
@@ -132,59 +153,60 @@ public final class BackupCommand extends OfflineTool {
         try (ClusterZnodes zooKeeper = new ClusterZnodes(config(evidence.setsAcl()))) {
             zooKeeper.throwIfNotEmpty();
             if (options.execute) {
-                write(zooKeeper, plan, evidence);
+                write(zooKeeper, plan, evidence, result.text());
+                result.setExecuted();
             } else {
-                out.println("Nothing was changed. --execute writes these znodes to " + options.zooKeeper + ".");
+                result.println("Nothing was changed. --execute writes these znodes to " + options.zooKeeper + ".");
             }
         }
     }
 
-    private void write(ClusterZnodes zooKeeper, RestorePlan plan, Evidence evidence) {
+    private void write(ClusterZnodes zooKeeper, RestorePlan plan, Evidence evidence, PrintStream text) {
         try {
             zooKeeper.write(plan.znodes());
         } catch (CoordinationException e) {
             err.println("Could not write all znodes. No broker starts with a part of them. Run this command again.");
             throw e;
         }
-        out.println("Wrote " + count(plan.znodes().size(), "znode") + ". Next steps:");
-        out.println("  1. Repair users and ACLs, if the cluster has them.");
-        out.println("  2. Start the brokers "
+        text.println("Wrote " + count(plan.znodes().size(), "znode") + ". Next steps:");
+        text.println("  1. Repair users and ACLs, if the cluster has them.");
+        text.println("  2. Start the brokers "
                 + RestorePlan.ids(evidence.inventories().keySet())
                 + ", and run kafka-doctor.sh. A partition waits for all brokers that have its log.");
-        out.println("  3. Check the topics' settings: zookeeper-backup.sh --zookeeper "
+        text.println("  3. Check the topics' settings: zookeeper-backup.sh --zookeeper "
                 + ShellWord.quote(options.zooKeeper) + " --confirm");
     }
 
-    private void print(Evidence evidence, RestorePlan plan) {
+    private void print(Evidence evidence, RestorePlan plan, PrintStream text) {
         Set<String> paths = plan.znodes().keySet();
         long topics =
                 paths.stream().flatMap(path -> TopicZNode.ofPath(path).stream()).count();
         long partitions = paths.stream()
                 .flatMap(path -> TopicPartitionZNode.ofStatePath(path).stream())
                 .count();
-        out.println("Cluster:     " + evidence.clusterId());
-        out.println("Backup:      "
+        text.println("Cluster:     " + evidence.clusterId());
+        text.println("Backup:      "
                 + (evidence.backup().exists()
                         ? Evidence.time(evidence.backup().header().takenMs())
                         : "none"));
-        out.println(
+        text.println(
                 "Inventories: brokers " + RestorePlan.ids(evidence.inventories().keySet())
                         + (evidence.lost().isEmpty() ? "" : " (lost: " + RestorePlan.ids(evidence.lost()) + ")"));
-        out.println("Plan:        " + count(topics, "topic") + " with " + count(partitions, "partition")
+        text.println("Plan:        " + count(topics, "topic") + " with " + count(partitions, "partition")
                 + ". Leader epochs and producer ids jump far ahead.");
         for (RestorePlan.Finding kind : RestorePlan.Finding.values()) {
             List<String> lines = plan.findings(kind);
             if (!lines.isEmpty()) {
                 int shown = options.verbose || kind == RestorePlan.Finding.WARNING ? lines.size() : MAX_LINES;
-                out.println();
-                out.println(kind.heading + ":");
-                lines.stream().limit(shown).forEach(line -> out.println("  " + line));
+                text.println();
+                text.println(kind.heading + ":");
+                lines.stream().limit(shown).forEach(line -> text.println("  " + line));
                 if (lines.size() > shown) {
-                    out.println("  and " + count(lines.size() - shown) + " more, which --verbose prints");
+                    text.println("  and " + count(lines.size() - shown) + " more, which --verbose prints");
                 }
             }
         }
-        out.println();
-        out.println("Retention and compaction stay off in each topic until you confirm its settings with --confirm.");
+        text.println();
+        text.println("Retention and compaction stay off in each topic until you confirm its settings with --confirm.");
     }
 }

@@ -122,6 +122,7 @@ final class BackupOptions {
         }
         given.exclude("override", "backup", "restore", "rebuild", "confirm");
         given.exclude("execute", "backup", "inventory");
+        given.exclude("inventory", "json");
         given.exclude("topic", "all", "accept-defaults");
         if (inventory == null) {
             given.require("zookeeper");

@@ -13,8 +13,8 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.RetentionFreeze;
 import io.barnabas.storage.log.LogConfigKeys;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.StepwiseResult;
 import io.barnabas.tools.TerseException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,9 +31,11 @@ final class Confirmation extends Report {
 
     private final ClusterZnodes zooKeeper;
     private final ConfigStore configs;
+    private final StepwiseResult result;
 
-    Confirmation(ClusterZnodes zooKeeper, PrintStream out) {
-        super(out);
+    Confirmation(ClusterZnodes zooKeeper, StepwiseResult result) {
+        super(result.text());
+        this.result = result;
         this.zooKeeper = zooKeeper;
         this.configs = new StoreConfigStore(zooKeeper.store(), Time.SYSTEM);
     }
@@ -47,18 +49,22 @@ final class Confirmation extends Report {
      */
     void run(Set<String> topics, boolean acceptDefaults, boolean execute, long nowMs) {
         List<FrozenTopic> frozen = frozen(topics);
+        List<FrozenTopic> chosen = frozen.stream()
+                .filter(each -> !topics.isEmpty() || (each.doubts().isEmpty() && (acceptDefaults || each.isRestored())))
+                .toList();
+        result.add(json -> json.withEach("topics", frozen, each -> each.json(nowMs))
+                .with("chosen", chosen.stream().map(FrozenTopic::name).toList())
+                .with("executed", execute && frozen.isEmpty()));
         if (frozen.isEmpty()) {
             out.println("No topic of the cluster " + zooKeeper.clusterId() + " waits for a confirmation.");
             return;
         }
         print(frozen, nowMs);
-        List<FrozenTopic> chosen = frozen.stream()
-                .filter(each -> !topics.isEmpty() || (each.doubts().isEmpty() && (acceptDefaults || each.isRestored())))
-                .toList();
         out.println();
         throwIfWithoutPolicy(chosen);
         if (execute) {
             chosen.forEach(this::release);
+            result.setExecuted();
             out.println("Confirmed " + Quantities.count(chosen.size(), "topic") + ". Retention and compaction resume.");
         } else {
             out.println("Nothing was changed. " + (topics.isEmpty() ? "--all " : "") + "--execute confirms "

@@ -8,10 +8,12 @@ import static io.barnabas.storage.log.LogConfigKeys.RETENTION_MS;
 import io.barnabas.common.Quantities;
 import io.barnabas.coordination.znode.UnconfirmedZNode;
 import io.barnabas.metadata.RetentionFreeze;
+import io.barnabas.tools.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -68,10 +70,26 @@ final class FrozenTopic {
         return disks.oldestMs() == Long.MAX_VALUE ? "none" : Evidence.time(disks.oldestMs());
     }
 
+    JsonObject json(long nowMs) {
+        return new JsonObject()
+                .with("topic", name)
+                .with("settingsRestored", isRestored())
+                .with("settings", new TreeMap<>(settings))
+                .with("sizeBytes", disks.bytes())
+                .with("oldestTimestampMs", disks.oldestMs() == Long.MAX_VALUE ? null : disks.oldestMs())
+                .with("expiredBytes", Math.min(expiredBytes(nowMs), disks.bytes()))
+                .with("deletes", loss(nowMs).orElse(null))
+                .with("doubts", doubts());
+    }
+
+    private long expiredBytes(long nowMs) {
+        return disks.bytesBefore(nowMs - limit(RETENTION_MS)) + disks.bytesAbove(limit(RETENTION_BYTES));
+    }
+
     /** Describes the most data that a confirmation at this time would delete. Returns empty if it deletes nothing. */
     Optional<String> loss(long nowMs) {
         List<String> parts = new ArrayList<>();
-        long expired = disks.bytesBefore(nowMs - limit(RETENTION_MS)) + disks.bytesAbove(limit(RETENTION_BYTES));
+        long expired = expiredBytes(nowMs);
         if (expired > 0) {
             parts.add(expired >= disks.bytes() ? "up to ALL " + size() : "up to " + Quantities.bytes(expired));
         }

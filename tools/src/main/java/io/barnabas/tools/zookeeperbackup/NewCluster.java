@@ -12,6 +12,7 @@ import io.barnabas.metadata.ReplicaAssignment;
 import io.barnabas.metadata.TopicAssignment;
 import io.barnabas.server.config.KafkaConfig;
 import io.barnabas.server.config.keys.TopicConfigDef;
+import io.barnabas.tools.Problem;
 import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
 import java.io.BufferedOutputStream;
@@ -142,8 +143,8 @@ public final class NewCluster {
     }
 
     /** One sentence for each topic whose own settings would delete records. */
-    public List<String> expiring() {
-        return plan.findings(RestorePlan.Finding.EXPIRING);
+    public List<Problem> expiring() {
+        return plan.problems(RestorePlan.Finding.EXPIRING);
     }
 
     /** Whether a broker has an authorizer that lets everybody use a topic without ACLs. */

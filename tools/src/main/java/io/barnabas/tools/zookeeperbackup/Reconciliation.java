@@ -134,8 +134,9 @@ final class Reconciliation {
             topic.loss(evidence.nowMs())
                     .ifPresent(loss -> plan.note(
                             EXPIRING,
+                            name,
                             name + " (" + topic.size() + ", oldest record " + topic.oldestRecord() + "): " + loss));
-            topic.doubts().forEach(doubt -> plan.note(IN_DOUBT, name + ": " + doubt));
+            topic.doubts().forEach(doubt -> plan.note(IN_DOUBT, name, name + ": " + doubt));
         }
     }
 
@@ -207,7 +208,7 @@ final class Reconciliation {
     private void dropPendingWork() {
         for (String topic : backup.children(DeleteTopicsZNode.PARENT)) {
             if (plan.znodes().containsKey(TopicZNode.path(topic))) {
-                plan.note(NOT_REPEATED, "The deletion of " + topic + ".");
+                plan.note(NOT_REPEATED, topic, "The deletion of " + topic + ".");
             }
         }
         plan.removeBelow(DeleteTopicsZNode.PARENT);

@@ -1,6 +1,10 @@
 package io.barnabas.tools.zookeeperbackup;
 
+import io.barnabas.common.TopicPartition;
+import io.barnabas.coordination.znode.TopicZNode;
 import io.barnabas.coordination.zookeeper.Znode;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -10,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The znodes that a restore or a rebuild writes, and the findings that the operator reads before. */
 final class RestorePlan {
@@ -41,7 +46,7 @@ final class RestorePlan {
     }
 
     private final SortedMap<String, Znode> znodes;
-    private final Map<Finding, List<String>> findings = new EnumMap<>(Finding.class);
+    private final Map<Finding, List<Problem>> findings = new EnumMap<>(Finding.class);
 
     /** Creates a plan that writes the znodes of the backup unchanged. */
     RestorePlan(Backup backup) {
@@ -59,11 +64,27 @@ final class RestorePlan {
     }
 
     List<String> findings(Finding kind) {
+        return Problem.messages(problems(kind));
+    }
+
+    List<Problem> problems(Finding kind) {
         return findings.getOrDefault(kind, List.of());
     }
 
     void note(Finding kind, String text) {
-        findings.computeIfAbsent(kind, first -> new ArrayList<>()).add(text);
+        note(kind, Problem.of(text));
+    }
+
+    void note(Finding kind, String topic, String text) {
+        note(kind, Problem.of(topic, text));
+    }
+
+    void note(Finding kind, TopicPartition partition, String text) {
+        note(kind, Problem.of(partition, text));
+    }
+
+    private void note(Finding kind, Problem finding) {
+        findings.computeIfAbsent(kind, first -> new ArrayList<>()).add(finding);
     }
 
     /** Sets the data of a znode, which keeps its ACL. Adds the znode and its parents if they are missing. */
@@ -89,6 +110,38 @@ final class RestorePlan {
 
     void removeBelow(String path) {
         Backup.below(znodes, path).clear();
+    }
+
+    /** Adds the plan's JSON form. It has no data of znodes, which include secrets. */
+    void addTo(JsonObject json, Evidence evidence) {
+        json.with("clusterId", evidence.clusterId())
+                .with(
+                        "backupMs",
+                        evidence.backup().exists() ? evidence.backup().header().takenMs() : null)
+                .with("brokerIds", evidence.inventories().keySet())
+                .with("lostBrokerIds", evidence.lost())
+                .with("znodeCount", znodes.size())
+                .with(
+                        "partitions",
+                        znodes.keySet().stream()
+                                .flatMap(path -> TopicZNode.ofPath(path).stream())
+                                .flatMap(this::partitions)
+                                .toList())
+                .with(
+                        "findings",
+                        findings.keySet().stream()
+                                .flatMap(kind -> problems(kind).stream()
+                                        .map(each -> each.json().with("kind", kind)))
+                                .toList())
+                .with("executed", false);
+    }
+
+    private Stream<JsonObject> partitions(String topic) {
+        var assignments = TopicZNode.decode(topic, data(TopicZNode.path(topic)).orElseThrow())
+                .partitions();
+        return assignments.keySet().stream().sorted().map(index -> JsonObject.ofPartition(
+                        new TopicPartition(topic, index))
+                .with("replicas", assignments.get(index).replicas()));
     }
 
     /** Formats broker ids as the options take them. */

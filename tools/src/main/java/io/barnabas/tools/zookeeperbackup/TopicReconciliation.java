@@ -155,7 +155,7 @@ final class TopicReconciliation {
                     .forEach(plan::remove);
         }
         if (isDeleted()) {
-            plan.note(DELETED_TOPIC, topic);
+            plan.note(DELETED_TOPIC, topic, topic);
             return;
         }
         Map<Integer, ReplicaAssignment> assignments = new HashMap<>();
@@ -192,7 +192,7 @@ final class TopicReconciliation {
         if (saved != null) {
             int before = saved.partitions().keySet().stream().reduce(-1, Math::max) + 1;
             if (onDisk > before) {
-                plan.note(ADDED_PARTITIONS, topic + ": " + onDisk + " instead of " + before);
+                plan.note(ADDED_PARTITIONS, topic, topic + ": " + onDisk + " instead of " + before);
             }
             return Math.max(onDisk, before);
         }
@@ -207,6 +207,7 @@ final class TopicReconciliation {
         int count = mayLackLast ? Math.max(onDisk, internal.partitions()) : onDisk;
         plan.note(
                 WARNING,
+                topic,
                 topic + " gets " + Quantities.count(count, "partition") + ". The disks show " + onDisk
                         + ", and server.properties has " + internal.partitions()
                         + ". With a wrong number, the coordinators do not find their state.");
@@ -238,11 +239,14 @@ final class TopicReconciliation {
                 .toList();
         if (before.isBeingReassigned()) {
             plan.note(
-                    NOT_REPEATED, "The move of " + partition + " to " + RestorePlan.ids(before.targetReplicas()) + ".");
+                    NOT_REPEATED,
+                    partition,
+                    "The move of " + partition + " to " + RestorePlan.ids(before.targetReplicas()) + ".");
         }
         if (!before.replicas().isEmpty() && !Set.copyOf(brokers).equals(Set.copyOf(before.replicas()))) {
             plan.note(
                     MOVED,
+                    partition,
                     partition + ": " + RestorePlan.ids(brokers) + " instead of " + RestorePlan.ids(before.replicas()));
         }
         LogEnd best = LogEnd.mostComplete(ends).orElseThrow();
@@ -253,7 +257,8 @@ final class TopicReconciliation {
         String accuracy = isEncrypted ? " (estimated, because the topic is encrypted)" : "";
         ends.stream()
                 .filter(end -> !isr.contains(end.brokerId()))
-                .forEach(end -> plan.note(BEHIND, partition + ": " + describe(end) + "; " + describe(best) + accuracy));
+                .forEach(end -> plan.note(
+                        BEHIND, partition, partition + ": " + describe(end) + "; " + describe(best) + accuracy));
         compare(byPartition.get(partition.partition()), best);
         return new Placement(brokers, candidates, isr);
     }
@@ -278,6 +283,7 @@ final class TopicReconciliation {
                 String fate = evidence.isOurs(end.brokerId()) ? "sets aside" : "DELETES, because it is Apache's";
                 plan.note(
                         DIVERGED,
+                        new TopicPartition(topic, replica.log().partition()),
                         replica.log().name() + ": at least " + Quantities.count(end.endOffset() - common, "record")
                                 + ", which broker " + end.brokerId() + " " + fate);
             }
@@ -298,7 +304,7 @@ final class TopicReconciliation {
             awaited = List.copyOf(evidence.lost());
         }
         if (!awaited.isEmpty()) {
-            plan.note(WAITING, partition + " waits for " + RestorePlan.ids(awaited));
+            plan.note(WAITING, partition, partition + " waits for " + RestorePlan.ids(awaited));
             List<Integer> brokers =
                     Stream.concat(before.stream(), awaited.stream()).distinct().toList();
             return new Placement(brokers, awaited, awaited);
@@ -309,7 +315,7 @@ final class TopicReconciliation {
                         .distinct()
                         .toList()
                 : before;
-        plan.note(EMPTY, partition.toString());
+        plan.note(EMPTY, partition, partition.toString());
         return new Placement(brokers, brokers, brokers);
     }
 
@@ -331,7 +337,7 @@ final class TopicReconciliation {
     /** Turns encryption on unless it is. Brokers would decrypt the logs otherwise. */
     private void keepEncrypted(Uuid id) {
         if (setEncryption(id, true)) {
-            plan.note(ENCRYPTED, topic);
+            plan.note(ENCRYPTED, topic, topic);
         }
     }
 
@@ -357,11 +363,11 @@ final class TopicReconciliation {
             keepTiered(overrides);
         } else if (!isTiered && Tiering.isOn(before) && isEncrypted) {
             overrides.remove(Tiering.TOPIC_SETTING);
-            plan.note(UNTIERED, topic + " is no longer tiered, because its logs are encrypted");
+            plan.note(UNTIERED, topic, topic + " is no longer tiered, because its logs are encrypted");
         } else if (!isTiered && wasTiered && Tiering.isOn(before)) {
-            plan.note(UNTIERED, topic + " stays tiered, with the cleanup.policy of the backup");
+            plan.note(UNTIERED, topic, topic + " stays tiered, with the cleanup.policy of the backup");
         } else if (!isTiered && wasTiered && !areKnown) {
-            plan.note(UNTIERED, topic + " is no longer tiered");
+            plan.note(UNTIERED, topic, topic + " is no longer tiered");
         }
         boolean hasApache = !evidence.inventories().keySet().stream().allMatch(evidence::isOurs);
         if (hasApache || Tiering.isOn(before) != Tiering.isOn(overrides)) {
@@ -395,6 +401,7 @@ final class TopicReconciliation {
         boolean wasEncrypted = !isEncrypted && id().isPresent() && setEncryption(id().orElseThrow(), false);
         plan.note(
                 TIERED,
+                topic,
                 topic
                         + (wasEncrypted
                                 ? ", and " + EncryptionRules.SETTING + "=false, because its logs are not encrypted"
@@ -423,6 +430,7 @@ final class TopicReconciliation {
         if (known.isEmpty()) {
             plan.note(
                     saved == null && evidence.savedTopics().containsKey(topic) ? REPLACED_TOPIC : NEW_TOPIC,
+                    topic,
                     topic + ": " + Quantities.count(partitions, "partition"));
         }
         if (reconcileTiering(overrides, known.isPresent())) {

@@ -1,13 +1,11 @@
 package io.barnabas.tools.topicbackup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.tools.CapturedResult;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +40,7 @@ class AgeCheckTest {
                 backups.runs,
                 new Selection(Set.of(), Pattern.compile(include), null),
                 5_000,
-                new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
+                CapturedResult.ignored());
     }
 
     @Test

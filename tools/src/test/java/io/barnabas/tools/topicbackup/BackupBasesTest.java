@@ -1,6 +1,5 @@
 package io.barnabas.tools.topicbackup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -11,11 +10,10 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.storage.tier.BuiltInStore;
 import io.barnabas.storage.tier.ObjectStore;
 import io.barnabas.storage.tier.StoreSettings;
+import io.barnabas.tools.CapturedResult;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -32,13 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupBasesTest {
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     private static final Checkpoint.Origin ORIGIN = new Checkpoint.Origin("id", 0, -1);
-    private static final PrintStream SILENT = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
 
     @TempDir
     Path folder;
 
     private final FakeLog log = new FakeLog();
-    private final BackupReport report = new BackupReport(SILENT);
+    private final BackupReport report = new BackupReport(CapturedResult.ignored());
     private Backups backups;
     private Predicate<String> isArchived = key -> false;
     private Runnable beforePut = () -> {};
@@ -105,7 +102,8 @@ class BackupBasesTest {
     }
 
     private void prune() throws IOException, InterruptedException {
-        new Pruning(backups.store, SILENT).run(0, topic -> false, true, 2 * Pruning.ABANDONED_MS, Backups.TRANSFER);
+        new Pruning(backups.store, CapturedResult.ignored())
+                .run(0, topic -> false, true, 2 * Pruning.ABANDONED_MS, Backups.TRANSFER);
     }
 
     @Test

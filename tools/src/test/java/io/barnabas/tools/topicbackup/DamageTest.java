@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.tools.CapturedResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -155,7 +156,7 @@ class DamageTest {
 
     /** Returns the topics that a backup would copy from their start. */
     private Set<String> copiedAgain() throws IOException {
-        BackupReport report = new BackupReport(new PrintStream(printed, true, UTF_8));
+        BackupReport report = new BackupReport(CapturedResult.ignored());
         new BackupBases(new TopicBackupOptions(), new Backups(folder).store, report).begin("cluster", Set.of("orders"));
         return report.fullCopies.keySet();
     }

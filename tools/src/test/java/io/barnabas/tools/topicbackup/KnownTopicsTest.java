@@ -2,6 +2,7 @@ package io.barnabas.tools.topicbackup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.barnabas.tools.Problem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ class KnownTopicsTest {
         backups.run(300, Map.of());
 
         // When
-        List<String> warnings = new KnownTopics(backups.runs).deleted(name -> true, Set.of());
+        List<String> warnings = Problem.messages(new KnownTopics(backups.runs).deleted(name -> true, Set.of()));
 
         // Then
         assertEquals(Map.of("orders", true), backups.unselected);

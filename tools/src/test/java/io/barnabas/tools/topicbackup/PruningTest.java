@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.tools.CapturedResult;
 import io.barnabas.tools.TerseException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +40,7 @@ class PruningTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
     private List<Long> prune(boolean execute, long nowMs, String... givenUp) throws Exception {
-        new Pruning(backups.store, new PrintStream(printed, true, UTF_8))
+        new Pruning(backups.store, new CapturedResult(printed).result)
                 .run(50, Set.of(givenUp)::contains, execute, nowMs, Backups.TRANSFER);
         return backups.store.finished().stream().map(Run::sequence).toList();
     }
@@ -56,7 +56,7 @@ class PruningTest {
     }
 
     private boolean verify() throws Exception {
-        return new Verification(backups.store, Backups.TRANSFER, new PrintStream(printed, true, UTF_8))
+        return new Verification(backups.store, Backups.TRANSFER, new CapturedResult(printed).result)
                 .run(backups.store.finished());
     }
 

@@ -144,6 +144,36 @@ class BackupCommandTest {
     }
 
     @Test
+    void shouldPrintTheBackupAndTheRestoreAsJson() throws Exception {
+        assertEquals(
+                """
+                {"clusterId":"cluster-a","znodeCount":8,"topicCount":1,"hasAcls":false,"consistent":true}""",
+                json(old, "--backup", backup.toString()));
+
+        String inventory = save(1, false, List.of(log("t", 0, 0, 1), log("newer", 0, 0, 1)));
+        assertEquals(
+                """
+                {"clusterId":"cluster-a","brokerIds":[1],"lostBrokerIds":[1002],"znodeCount":29,\
+                "partitions":[{"topic":"newer","partition":0,"replicas":[1]},{"topic":"t","partition":0,\
+                "replicas":[1,1002]}],"findings":[{"topic":"newer","partition":null,"message":"newer: 1 partition",\
+                "kind":"NEW_TOPIC"}],"executed":true}""",
+                json(fresh, "--restore", backup.toString(), "--inventories", inventory, "--lost", "1002", "--execute"));
+    }
+
+    /** Returns standard output without the backup's time and the general warnings. */
+    private static String json(String chroot, String... args) {
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        List<String> all = new ArrayList<>(List.of("--json", "--zookeeper", server.getConnectString() + chroot));
+        all.addAll(List.of(args));
+        PrintStream err = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+        assertEquals(0, new BackupCommand(new PrintStream(json, true, UTF_8), err).run(all.toArray(String[]::new)));
+        return json.toString(UTF_8)
+                .strip()
+                .replaceFirst("\"backupMs\":\\d{13},", "")
+                .replaceAll(",?\\{[^{]*\"WARNING\"}", "");
+    }
+
+    @Test
     void shouldSayIfABackupHasNoAcls() throws Exception {
         create("/kafka-acl/Topic", null);
         assertTrue(run(0, old, "--backup", dir.resolve("first").toString()).contains("It has no ACLs."));

@@ -17,10 +17,10 @@ import io.barnabas.coordination.zookeeper.ClusterZnodes;
 import io.barnabas.coordination.zookeeper.ZooKeeperConfig;
 import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.RetentionFreeze;
+import io.barnabas.tools.CapturedResult;
 import io.barnabas.tools.TerseException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +40,7 @@ class ConfirmationTest extends RestorePlanFixture {
 
     private ClusterZnodes zooKeeper;
     private String output;
+    private String json;
 
     @BeforeAll
     static void start() throws Exception {
@@ -94,6 +95,14 @@ class ConfirmationTest extends RestorePlanFixture {
         confirm(Set.of(), false, true);
         assertEquals(Map.of("retention.ms", "5", "segment.ms", "7"), stored("t"));
         assertEquals(RetentionFreeze.SETTINGS, stored("newer"));
+        assertEquals(
+                """
+                {"topics":[{"topic":"newer","settingsRestored":false,"settings":{},"sizeBytes":0,\
+                "oldestTimestampMs":null,"expiredBytes":0,"deletes":null,"doubts":[]},{"topic":"t",\
+                "settingsRestored":true,"settings":{"retention.ms":"5","segment.ms":"7"},"sizeBytes":2000,\
+                "oldestTimestampMs":1799999940000,"expiredBytes":2000,"deletes":"up to ALL 2 kB","doubts":[]}],\
+                "chosen":["t"],"executed":true}""",
+                json);
 
         confirm(Set.of("newer"), false, true);
         assertEquals(Map.of(), stored("newer"));
@@ -175,7 +184,9 @@ class ConfirmationTest extends RestorePlanFixture {
 
     private void confirm(Set<String> topics, boolean acceptDefaults, boolean execute) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        new Confirmation(zooKeeper, new PrintStream(text, true, UTF_8)).run(topics, acceptDefaults, execute, NOW);
+        CapturedResult captured = new CapturedResult(text);
+        new Confirmation(zooKeeper, captured.result).run(topics, acceptDefaults, execute, NOW);
+        json = captured.json();
         output = text.toString(UTF_8).replaceAll(" +", " ").replace("\r", "");
     }
 

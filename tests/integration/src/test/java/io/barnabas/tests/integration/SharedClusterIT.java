@@ -413,7 +413,17 @@ class SharedClusterIT {
 
         // When
         expect(0, cluster.command("kafka-backup.sh", "--to backup --backup --topic saved"));
-        expect(0, cluster.command("kafka-backup.sh", "--from backup --restore --topic saved --as restored --execute"));
+        expect(
+                0,
+                cluster.command(
+                        "kafka-backup.sh", "--from backup --restore --topic saved --as restored --execute --json"),
+                "\"restoredAs\":\"restored\",\"partitionCount\":3,\"replicationFactor\":3,\"records\":" + RECORDS + ",",
+                "\"executed\":true");
+        expect(
+                0,
+                cluster.command("kafka-backup.sh", "--from backup --end-freeze --topic restored --json"),
+                "\"retentionMs\":604800000,\"retentionBytes\":null,",
+                "\"leftOut\":[],\"executed\":false}");
 
         // Then
         Events.assertHolds(bootstrap, "restored", RECORDS);
