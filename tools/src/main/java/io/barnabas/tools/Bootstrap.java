@@ -8,6 +8,7 @@ import io.barnabas.coordination.zookeeper.LiveBrokers;
 import io.barnabas.metadata.BrokerRegistration;
 import io.barnabas.metadata.EndPoint;
 import java.io.PrintStream;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
@@ -24,6 +25,11 @@ public final class Bootstrap {
 
     @Option(names = "--zookeeper", hidden = true)
     String zooKeeper;
+
+    /** The servers as the user has named them, for commands in hints. It does not ask ZooKeeper. */
+    public Optional<String> givenServers() {
+        return Optional.ofNullable(bootstrapServer == null ? brokerList : bootstrapServer);
+    }
 
     /** @throws UsageException if none of the options is there */
     public void require() {

@@ -20,6 +20,7 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Hints;
 import io.barnabas.tools.ReplicaAssignments;
+import io.barnabas.tools.Result;
 import io.barnabas.tools.Tool;
 import io.barnabas.tools.ToolException;
 import io.barnabas.tools.TopicFilter;
@@ -38,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -103,9 +105,9 @@ public final class TopicCommand extends Tool {
             } else if (options.alter) {
                 alter(admin);
             } else if (options.list) {
-                out.println(String.join("\n", topics(admin)));
+                options.json.print(new TopicNames(topics(admin)), out);
             } else if (options.describe) {
-                describe(admin);
+                options.json.printEach("topics", out, found -> describe(admin, found));
             } else {
                 delete(admin);
             }
@@ -115,9 +117,14 @@ public final class TopicCommand extends Tool {
         }
     }
 
+    private PrintStream messages() {
+        return options.json.messages(out, err);
+    }
+
     private int actionFailed(Throwable failure) {
-        out.println(
-                "Error while executing topic command : " + shownOn(out, failure).getMessage());
+        messages()
+                .println("Error while executing topic command : "
+                        + shownOn(messages(), failure).getMessage());
         out.flush();
         if (!(failure instanceof BootstrapException)) {
             log(shownOn(err, failure));
@@ -143,8 +150,8 @@ public final class TopicCommand extends Tool {
         if (!TerminalOutput.isTerminal(err)) {
             new ClientLogger("").error(LOGGER, text + "\n");
         } else {
-            // If standard output is a terminal too, it has just shown the message.
-            err.println("ERROR " + (TerminalOutput.isTerminal(out) ? text.split(": ", 2)[0] : text));
+            // If the line before this one went to a terminal too, it has just shown the message.
+            err.println("ERROR " + (TerminalOutput.isTerminal(messages()) ? text.split(": ", 2)[0] : text));
         }
     }
 
@@ -269,17 +276,18 @@ public final class TopicCommand extends Tool {
         return added;
     }
 
-    private void describe(Admin admin) throws ExecutionException, InterruptedException {
+    private void describe(Admin admin, Consumer<Result> found) throws ExecutionException, InterruptedException {
         Uuid id = options.topicId != null ? topicId(options.topicId) : Uuid.ZERO_UUID;
-        TopicDescriber describer = new TopicDescriber(admin, options, out);
+        TopicDescriber describer = new TopicDescriber(admin, options, found);
         if (id.equals(Uuid.ZERO_UUID)) {
             List<String> topics = existing(topics(admin));
             describer.describe(TopicDescriber.all(admin.describeTopics(topics)));
             return;
         }
         if (options.topic != null && options.ifExists) {
-            out.println("Only topic id will be used when both --topic and --topic-id are specified and topicId is "
-                    + "not Uuid.ZERO_UUID");
+            messages()
+                    .println("Only topic id will be used when both --topic and --topic-id are specified and topicId is "
+                            + "not Uuid.ZERO_UUID");
         }
         Collection<TopicListing> listings = admin.listTopics(true).get().values();
         if (listings.stream().anyMatch(listing -> listing.topicId().equals(id))) {

@@ -5,6 +5,7 @@ import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
 import io.barnabas.common.ShellWord;
 import io.barnabas.tools.Bootstrap;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,10 @@ final class TopicCommandOptions {
     @Option(names = "--create", description = "Create the topic.")
     boolean create;
 
-    @Option(names = "--alter", description = "Add partitions. To change settings, use kafka-configs.sh.")
+    @Option(
+            names = "--alter",
+            description =
+                    "Add partitions. kafka-configs.sh changes settings, and kafka-balance.sh the replication factor.")
     boolean alter;
 
     @Option(names = "--delete", description = "Delete the topics with all their records.")
@@ -105,6 +109,9 @@ final class TopicCommandOptions {
     @Option(names = "--topics-with-overrides", description = "Topics with settings of their own, without partitions.")
     boolean withOverrides;
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     @Heading("For old scripts")
     @Option(
             names = "--delete-config",
@@ -138,16 +145,32 @@ final class TopicCommandOptions {
                         "kafka-configs.sh --alter --topic " + ShellWord.quote(topic)
                                 + " --add-config KEY=VALUE changes a setting.");
             }
+            if (replicationFactor != null) {
+                throw new UsageException(
+                        partitions == null
+                                ? UsageException.missing("partitions").getMessage()
+                                : "Option \"[replication-factor]\" can't be used with option \"[alter]\"",
+                        balanceHint());
+            }
             given.require("partitions");
         }
         checkCombinations(given);
     }
 
+    private String balanceHint() {
+        return "kafka-balance.sh --bootstrap-server "
+                + ShellWord.quote(bootstrap.givenServers().orElse("HOST:PORT"))
+                + (commandConfig == null ? "" : " --command-config " + ShellWord.quote(commandConfig))
+                + " --replication-factor " + replicationFactor + " --topic " + ShellWord.quote(topic)
+                + " shows a plan for this change. Add --execute to carry it out.";
+    }
+
     private void checkCombinations(GivenOptions given) {
+        given.exclude("json", "create", "alter", "delete");
         given.exclude("config", "list", "describe", "delete");
         given.exclude("delete-config", "create", "list", "describe", "delete", "bootstrap-server");
         given.exclude("partitions", "list", "describe", "delete");
-        given.exclude("replication-factor", "list", "alter", "describe", "delete");
+        given.exclude("replication-factor", "list", "describe", "delete");
         given.exclude("replica-assignment", "list", "describe", "delete");
         if (create) {
             given.exclude("replica-assignment", "partitions", "replication-factor");

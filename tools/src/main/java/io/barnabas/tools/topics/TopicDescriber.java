@@ -7,11 +7,10 @@ import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.PartitionReassignment;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.clients.admin.TopicPartitionInfo;
-import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.Errors;
-import java.io.PrintStream;
+import io.barnabas.tools.Result;
+import io.barnabas.tools.topics.DescribedTopic.Lines;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,23 +18,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 
-/** Prints topics and their partitions: all, or those in a state that operators look for. */
+/** Finds topics and their partitions: all, or those in a state that operators look for. */
 final class TopicDescriber {
     private static final String MIN_ISR = "min.insync.replicas";
 
     private final Admin admin;
     private final TopicCommandOptions options;
-    private final PrintStream out;
+    private final Consumer<Result> found;
     private final boolean reporting;
 
-    TopicDescriber(Admin admin, TopicCommandOptions options, PrintStream out) {
+    TopicDescriber(Admin admin, TopicCommandOptions options, Consumer<Result> found) {
         this.admin = admin;
         this.options = options;
-        this.out = out;
+        this.found = found;
         this.reporting = options.unavailable || options.underReplicated || options.underMinIsr || options.atMinIsr;
     }
 
@@ -89,38 +88,24 @@ final class TopicDescriber {
             Config config,
             Map<TopicPartition, PartitionReassignment> moving,
             Set<Integer> liveBrokers) {
-        if (!reporting) {
-            describeTopic(topic, config, moving);
+        List<ConfigEntry> overrides = new ArrayList<>();
+        for (ConfigEntry entry : config.entries()) {
+            if (entry.source() != ConfigEntry.Source.DEFAULT_CONFIG) {
+                overrides.add(entry);
+            }
         }
-        if (options.withOverrides) {
-            return;
-        }
+        List<TopicPartitionInfo> partitions = new ArrayList<>();
         for (TopicPartitionInfo partition : topic.partitions()) {
             PartitionReassignment reassignment = moving.get(new TopicPartition(topic.name(), partition.partition()));
             if (!reporting || isReported(partition, reassignment, config, liveBrokers)) {
-                out.println(line(topic.name(), partition, reassignment));
+                partitions.add(partition);
             }
         }
-    }
-
-    private void describeTopic(
-            TopicDescription topic, Config config, Map<TopicPartition, PartitionReassignment> moving) {
-        StringJoiner overrides = new StringJoiner(",");
-        for (ConfigEntry entry : config.entries()) {
-            if (entry.source() != ConfigEntry.Source.DEFAULT_CONFIG) {
-                overrides.add(entry.name() + "=" + entry.value());
-            }
-        }
-        if (options.withOverrides && overrides.length() == 0) {
+        if (reporting && partitions.isEmpty() || options.withOverrides && overrides.isEmpty()) {
             return;
         }
-        TopicPartitionInfo first = topic.partitions().get(0);
-        PartitionReassignment reassignment = moving.get(new TopicPartition(topic.name(), first.partition()));
-        out.println("Topic: " + topic.name()
-                + (topic.topicId().equals(Uuid.ZERO_UUID) ? "" : "\tTopicId: " + topic.topicId())
-                + "\tPartitionCount: " + topic.partitions().size()
-                + "\tReplicationFactor: " + replicationFactor(first, reassignment)
-                + "\tConfigs: " + overrides);
+        Lines lines = reporting ? Lines.PARTITIONS : options.withOverrides ? Lines.TOPIC : Lines.ALL;
+        found.accept(new DescribedTopic(topic, overrides, partitions, moving, lines));
     }
 
     private boolean isReported(
@@ -128,7 +113,7 @@ final class TopicDescriber {
         int isr = partition.isr().size();
         boolean hasLiveLeader = partition.leader() != null
                 && liveBrokers.contains(partition.leader().id());
-        return options.underReplicated && replicationFactor(partition, reassignment) > isr
+        return options.underReplicated && DescribedTopic.replicationFactor(partition, reassignment) > isr
                 || options.unavailable && !hasLiveLeader
                 || options.underMinIsr && isr < minIsr(config)
                 || options.atMinIsr && isr == minIsr(config);
@@ -136,44 +121,6 @@ final class TopicDescriber {
 
     private static int minIsr(Config config) {
         return Integer.parseInt(config.get(MIN_ISR).value());
-    }
-
-    /** Returns the replication factor without the replicas that are being added. */
-    private static int replicationFactor(TopicPartitionInfo partition, PartitionReassignment reassignment) {
-        boolean moving = reassignment != null
-                && (!reassignment.addingReplicas().isEmpty()
-                        || !reassignment.removingReplicas().isEmpty());
-        return moving
-                ? reassignment.replicas().size() - reassignment.addingReplicas().size()
-                : partition.replicas().size();
-    }
-
-    private static String line(String topic, TopicPartitionInfo partition, PartitionReassignment reassignment) {
-        StringBuilder line = new StringBuilder(128);
-        line.append("\tTopic: ").append(topic);
-        line.append("\tPartition: ").append(partition.partition());
-        line.append("\tLeader: ");
-        line.append(partition.leader() == null ? "none" : partition.leader().idString());
-        line.append("\tReplicas: ").append(ids(partition.replicas()));
-        line.append("\tIsr: ").append(ids(partition.isr()));
-        if (reassignment != null) {
-            line.append("\tAdding Replicas: ").append(joined(reassignment.addingReplicas()));
-            line.append("\tRemoving Replicas: ").append(joined(reassignment.removingReplicas()));
-        }
-        // Eligible leader replicas (KIP-966) exist only with KRaft.
-        return line.append("\tElr: N/A\tLastKnownElr: N/A").toString();
-    }
-
-    private static String ids(List<Node> nodes) {
-        StringJoiner ids = new StringJoiner(",");
-        nodes.forEach(node -> ids.add(node.idString()));
-        return ids.toString();
-    }
-
-    private static String joined(List<Integer> brokers) {
-        StringJoiner ids = new StringJoiner(",");
-        brokers.forEach(broker -> ids.add(broker.toString()));
-        return ids.toString();
     }
 
     /** Waits for every description, and sorts them by name. */
