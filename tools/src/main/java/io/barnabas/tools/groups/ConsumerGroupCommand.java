@@ -6,9 +6,7 @@ import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
 import io.barnabas.common.TopicPartition;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
-import io.barnabas.feature.group.coordinator.TopicPattern;
 import io.barnabas.tools.Columns;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -29,13 +27,14 @@ import picocli.CommandLine.Mixin;
         name = "kafka-consumer-groups.sh",
         description = "Shows how far consumer groups have read, moves them to other offsets, and deletes them.",
         footer = {
-            "# List the groups",
-            "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --list",
             "# Show the offset and the lag of a group in each partition",
             "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group readers",
-            "# Let a group read a topic from its start",
-            "kafka-consumer-groups.sh --bootstrap-server localhost:9092"
-                    + " --reset-offsets --group billing --topic orders --to-earliest --execute"
+            "# For a script: list the groups that lag, or whose lag is not fully known",
+            "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --all-groups --json"
+                    + " | jq -r '.groups[] | select(.totalLag > 0 or .unknownLagCount > 0) | .group'",
+            "# Let a stopped group read again from yesterday noon in your time zone (with GNU date)",
+            "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --reset-offsets --group readers --all-topics"
+                    + " --to-datetime \"$(date -Iseconds -d 'yesterday 12:00')\" --execute"
         })
 public final class ConsumerGroupCommand extends GroupTool {
     private static final String FAILED = "\nError: Executing consumer group command failed due to ";
@@ -59,12 +58,14 @@ public final class ConsumerGroupCommand extends GroupTool {
     public Integer call() throws InterruptedException {
         options.check(given());
         if (options.regex != null) {
-            return validate(options.regex);
+            RegexCheck check = RegexCheck.of(options.regex);
+            options.json.print(check, out);
+            return check.error() == null ? SUCCESS : FAILURE;
         }
         try (Admin admin = options.connection.connect(options.timeoutMs, DEFAULT_TIMEOUT_MS)) {
             Cluster cluster = new Cluster(admin);
             if (options.list) {
-                new GroupLister(admin).list(options.state, options.type, out);
+                options.json.print(new GroupLister(admin).list(options.state, options.type), out);
             } else if (options.describe) {
                 describe(cluster);
             } else if (options.delete) {
@@ -79,20 +80,13 @@ public final class ConsumerGroupCommand extends GroupTool {
     }
 
     @Override
-    String failurePrefix() {
-        return FAILED;
+    PrintStream messages() {
+        return options.json.messages(out, err);
     }
 
-    /** Uses the broker's check, which also refuses expressions that are too large. */
-    private int validate(String regex) {
-        String verdict = "valid.";
-        try {
-            var unused = new TopicPattern(regex);
-        } catch (ApiException e) {
-            verdict = "invalid" + e.getMessage().substring(e.getMessage().indexOf(':'));
-        }
-        out.println("The regular expression `" + regex + "` is " + verdict);
-        return verdict.equals("valid.") ? SUCCESS : FAILURE;
+    @Override
+    String failurePrefix() {
+        return FAILED;
     }
 
     private Collection<String> groups(Admin admin) throws InterruptedException {
@@ -100,8 +94,8 @@ public final class ConsumerGroupCommand extends GroupTool {
     }
 
     private void describe(Cluster cluster) throws InterruptedException {
-        GroupDescriber describer = new GroupDescriber(cluster, out, err);
-        describer.describe(groups(cluster.admin()), options);
+        GroupDescriber describer = new GroupDescriber(cluster, messages(), err);
+        options.json.printEach("groups", out, found -> describer.describe(groups(cluster.admin()), options, found));
         out.flush();
         MissingGroups.hints(describer.missing(), new GroupLister(cluster.admin()))
                 .forEach(this::hint);
@@ -161,37 +155,50 @@ public final class ConsumerGroupCommand extends GroupTool {
     }
 
     private int reset(Cluster cluster, Collection<String> groups) throws InterruptedException {
-        OffsetResetter resetter = new OffsetResetter(cluster, options, out);
-        Map<String, Map<TopicPartition, Long>> plans = resetter.reset(groups);
+        OffsetResetter resetter = new OffsetResetter(cluster, options, messages(), err);
+        ResetResult result = new ResetResult(
+                new ArrayList<>(), options.target.execute, plans -> text(plans, resetter.hasOnlyNewProtocol()));
+        try {
+            resetter.reset(groups, result.groups()::add);
+        } catch (RuntimeException e) {
+            // A script must learn which groups have been moved already. Apache's command prints no table after a
+            // failure.
+            if (options.json.isOn() && !result.groups().isEmpty()) {
+                options.json.print(result, out);
+            }
+            throw e;
+        }
         if (!options.target.dryRun && !options.target.execute) {
             err.println("WARN: No action will be performed as the --execute option is missing.");
             hint("add --execute to commit these offsets, or --dry-run to print them without this warning.");
         }
-        if (options.target.export) {
-            out.println(ResetPlanFile.write(plans, options.scope.groups.size() == 1));
-        } else if (TerminalOutput.isTerminal(out)) {
-            if (!plans.values().stream().allMatch(Map::isEmpty)) {
-                out.println(GroupTables.ofPlans(plans));
-            }
-        } else if (resetter.hasOnlyNewProtocol()) {
-            out.println(GroupTables.ofPlans(plans));
-        } else {
-            print(plans);
-        }
+        options.json.print(result, out);
         out.flush();
         resetter.hints().forEach(this::hint);
-        return resetter.hasFailed() ? FAILURE : SUCCESS;
+        return result.hasFailed() ? FAILURE : SUCCESS;
     }
 
-    /** Prints everything on one line without a line break, as Apache Kafka 3.9.1 does. */
-    private void print(Map<String, Map<TopicPartition, Long>> plans) {
+    private String text(Map<String, Map<TopicPartition, Long>> plans, boolean newProtocol) {
+        if (options.target.export) {
+            return ResetPlanFile.write(plans, options.scope.groups.size() == 1) + System.lineSeparator();
+        }
+        if (!TerminalOutput.isTerminal(out) && !newProtocol) {
+            return oneLine(plans);
+        }
+        boolean nothing =
+                TerminalOutput.isTerminal(out) && plans.values().stream().allMatch(Map::isEmpty);
+        return nothing ? "" : GroupTables.ofPlans(plans) + System.lineSeparator();
+    }
+
+    /** Puts everything on one line without a line break, as Apache Kafka 3.9.1 does. */
+    private static String oneLine(Map<String, Map<TopicPartition, Long>> plans) {
         StringBuilder text = new StringBuilder();
         if (!plans.isEmpty()) {
             text.append('\n').append(line("GROUP", "TOPIC", "PARTITION", "NEW-OFFSET"));
         }
         plans.forEach((group, plan) -> plan.forEach((partition, offset) -> text.append(
                 line(group, partition.topic(), Integer.toString(partition.partition()), Long.toString(offset)))));
-        out.print(text);
+        return text.toString();
     }
 
     private static String line(String group, String topic, String partition, String offset) {

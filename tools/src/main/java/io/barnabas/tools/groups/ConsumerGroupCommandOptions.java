@@ -3,6 +3,7 @@ package io.barnabas.tools.groups;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.tools.JsonOption;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -83,6 +84,9 @@ final class ConsumerGroupCommandOptions {
     @Mixin
     final ResetOptions target = new ResetOptions();
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     /** @throws UsageException when the options do not go together */
     void check(GivenOptions given) {
         if (zooKeeper != null) {
@@ -90,6 +94,7 @@ final class ConsumerGroupCommandOptions {
                     "zookeeper is not a recognized option",
                     "groups are stored on the brokers: use --bootstrap-server.");
         }
+        given.exclude("json", "delete", "delete-offsets", "export");
         checkReports(given);
         if (regex != null) {
             given.exclude("validate-regex", "list", "describe", "delete", "reset-offsets", "delete-offsets");

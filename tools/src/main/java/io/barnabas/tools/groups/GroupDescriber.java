@@ -5,6 +5,7 @@ import io.barnabas.clients.admin.ConsumerGroupState;
 import io.barnabas.clients.admin.GroupType;
 import io.barnabas.clients.admin.MemberDescription;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.tools.Result;
 import io.barnabas.tools.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 
 /**
  * {@code --describe}: offsets (see {@link OffsetReport}), members or state of groups, by name. Classic groups
@@ -25,33 +27,30 @@ final class GroupDescriber {
     private static final int TARGET_EPOCH_WIDTH = 25;
 
     private final Cluster cluster;
-    private final PrintStream out;
+    private final PrintStream messages;
     private final PrintStream err;
     private final List<String> missing = new ArrayList<>();
 
-    GroupDescriber(Cluster cluster, PrintStream out, PrintStream err) {
+    GroupDescriber(Cluster cluster, PrintStream messages, PrintStream err) {
         this.cluster = cluster;
-        this.out = out;
+        this.messages = messages;
         this.err = err;
     }
 
-    void describe(Collection<String> groups, ConsumerGroupCommandOptions options) throws InterruptedException {
-        if (options.members) {
-            for (ConsumerGroupDescription group :
-                    descriptions(cluster.requestDescriptions(groups)).values()) {
-                announce(group);
-                printMembers(group, options.verbose);
+    void describe(Collection<String> groups, ConsumerGroupCommandOptions options, Consumer<Result> found)
+            throws InterruptedException {
+        if (!options.members && options.state == null) {
+            for (OffsetReport report : OffsetReport.of(cluster, groups, options.verbose, err)) {
+                announce(report.group());
+                found.accept(report);
             }
-        } else if (options.state != null) {
-            for (ConsumerGroupDescription group :
-                    descriptions(cluster.requestDescriptions(groups)).values()) {
-                announce(group);
-                if (group.state() != ConsumerGroupState.DEAD) {
-                    printState(group, options.verbose);
-                }
-            }
-        } else {
-            new OffsetReport(cluster, this, out, err).print(groups, options.verbose);
+            return;
+        }
+        for (ConsumerGroupDescription group :
+                descriptions(cluster.requestDescriptions(groups)).values()) {
+            announce(group);
+            Table<?> table = options.members ? members(group, options.verbose) : state(group, options.verbose);
+            found.accept(new DescribedGroup(group, options.members, table));
         }
     }
 
@@ -75,12 +74,12 @@ final class GroupDescriber {
     }
 
     /** Prints the state of a group that has no members or no committed offsets. */
-    void announce(ConsumerGroupDescription group) {
+    private void announce(ConsumerGroupDescription group) {
         String name = "Consumer group '" + group.groupId() + "'";
         switch (group.state()) {
             case DEAD -> {
                 cluster.throwIfShareGroup(group);
-                out.println("\nError: " + name + " does not exist.");
+                messages.println("\nError: " + name + " does not exist.");
                 missing.add(group.groupId());
             }
             case EMPTY -> err.println("\n" + name + " has no active members.");
@@ -95,7 +94,7 @@ final class GroupDescriber {
         }
     }
 
-    private void printMembers(ConsumerGroupDescription group, boolean verbose) {
+    private static Table<?> members(ConsumerGroupDescription group, boolean verbose) {
         Table<MemberDescription> table = GroupTables.ofMembers(group.groupId(), group.members(), Table.WIDTH);
         if (!verbose) {
             // Apache's lines end with a blank.
@@ -116,7 +115,7 @@ final class GroupDescriber {
                 table.fixed("UPGRADED", 0, member -> !member.classic());
             }
         }
-        out.println(table);
+        return table;
     }
 
     /** The numbers of a member's partitions, sorted as text. Apache's command omits the topics. */
@@ -140,7 +139,11 @@ final class GroupDescriber {
         return String.join(", ", texts);
     }
 
-    private void printState(ConsumerGroupDescription group, boolean verbose) {
+    /** Returns null for a group that does not exist. */
+    private static Table<?> state(ConsumerGroupDescription group, boolean verbose) {
+        if (group.state() == ConsumerGroupState.DEAD) {
+            return null;
+        }
         boolean classic = group.type() == GroupType.CLASSIC;
         Table<ConsumerGroupDescription> table = GroupTables.ofState(group)
                 .fixed("ASSIGNMENT-STRATEGY", WIDE, ConsumerGroupDescription::partitionAssignor)
@@ -150,6 +153,6 @@ final class GroupDescriber {
                     .fixed("TARGET-ASSIGNMENT-EPOCH", TARGET_EPOCH_WIDTH, row -> row.targetAssignmentEpoch()
                             .orElseThrow());
         }
-        out.println(table.fixed("#MEMBERS", 0, row -> row.members().size()));
+        return table.fixed("#MEMBERS", 0, row -> row.members().size());
     }
 }

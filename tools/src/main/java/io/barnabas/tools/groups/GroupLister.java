@@ -38,21 +38,19 @@ final class GroupLister {
     }
 
     /** Each filter has names with commas between them. It is empty for all groups, and null to omit its column. */
-    void list(String stateNames, String typeNames, PrintStream out) throws InterruptedException {
+    GroupList list(String stateNames, String typeNames) throws InterruptedException {
         boolean states = stateNames != null;
         boolean types = typeNames != null;
         if (!states && !types) {
-            all().forEach(group -> out.println(Columns.cell(group)));
-            return;
+            Collection<ConsumerGroupListing> all = listings(admin.listConsumerGroups());
+            return new GroupList(all, out -> all.forEach(group -> out.println(Columns.cell(group.groupId()))));
         }
         Set<GroupType> wantedTypes = types(types ? typeNames : "");
         Set<ConsumerGroupState> wantedStates =
                 states(states ? stateNames : "", EnumSet.complementOf(EnumSet.of(ConsumerGroupState.UNKNOWN)));
-        print(
-                listings(admin.listConsumerGroups(new ListConsumerGroupsOptions(wantedStates, wantedTypes))),
-                types,
-                states,
-                out);
+        Collection<ConsumerGroupListing> wanted =
+                listings(admin.listConsumerGroups(new ListConsumerGroupsOptions(wantedStates, wantedTypes)));
+        return new GroupList(wanted, out -> print(wanted, types, states, out));
     }
 
     /** The names of all consumer groups. */

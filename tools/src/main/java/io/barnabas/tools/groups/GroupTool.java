@@ -20,6 +20,11 @@ abstract class GroupTool extends Tool {
      */
     abstract String failurePrefix();
 
+    /** The stream for the errors and warnings that Apache's command prints on standard output. */
+    PrintStream messages() {
+        return out;
+    }
+
     @Override
     protected final int failed(Exception thrown) {
         if (thrown instanceof TerseException refusal) {
@@ -34,7 +39,7 @@ abstract class GroupTool extends Tool {
         if (prefix == null) {
             err.println(failure.getMessage());
         } else {
-            RepeatedError.print(out, prefix + failure.getMessage(), err, failure.kafkaText());
+            RepeatedError.print(messages(), prefix + failure.getMessage(), err, failure.kafkaText());
         }
         if (failure.getMessage().equals(GroupLister.NO_BROKERS)
                 && failure.getCause() instanceof ApiException refusal

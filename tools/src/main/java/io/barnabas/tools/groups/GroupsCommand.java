@@ -7,6 +7,7 @@ import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupListing;
 import io.barnabas.clients.admin.GroupType;
 import io.barnabas.tools.Columns;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.Table;
 import java.io.PrintStream;
 import java.util.List;
@@ -49,6 +50,9 @@ public final class GroupsCommand extends GroupTool {
     @Option(names = "--protocol", paramLabel = "NAME", description = "Only this protocol, such as consumer or connect.")
     String protocol;
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     GroupsCommand(PrintStream out, PrintStream err) {
         super(out, err);
     }
@@ -66,28 +70,24 @@ public final class GroupsCommand extends GroupTool {
             throw new UsageException("Invalid group type '" + type + "'. Valid types are: classic, consumer, share");
         }
         try (Admin admin = connection.connect(null, TIMEOUT_MS)) {
-            print(new GroupLister(admin)
-                    .ofAllTypes().stream().filter(this::isWanted).toList());
+            List<ConsumerGroupListing> groups = new GroupLister(admin)
+                    .ofAllTypes().stream().filter(this::isWanted).toList();
+            json.print(new GroupList(groups, text -> print(groups, text)), out);
         }
         return SUCCESS;
     }
 
     private boolean isWanted(ConsumerGroupListing group) {
         return (!consumer || group.isConsumerGroup())
-                && (!share || typeOf(group) == GroupType.SHARE)
-                && (type == null || typeOf(group) == GroupType.parse(type))
+                && (!share || GroupList.typeOf(group) == GroupType.SHARE)
+                && (type == null || GroupList.typeOf(group) == GroupType.parse(type))
                 && (protocol == null || protocol.equals(group.protocol()));
     }
 
-    /** Returns a group's type. Brokers that send none have only classic groups. */
-    private static GroupType typeOf(ConsumerGroupListing group) {
-        return group.type().orElse(GroupType.CLASSIC);
-    }
-
-    private void print(List<ConsumerGroupListing> groups) {
+    private static void print(List<ConsumerGroupListing> groups, PrintStream out) {
         Table<ConsumerGroupListing> table = new Table<>(groups)
                 .growing("GROUP", WIDTH, ConsumerGroupListing::groupId)
-                .fixed("TYPE", WIDTH, GroupsCommand::typeOf)
+                .fixed("TYPE", WIDTH, GroupList::typeOf)
                 // Apache's rows end with one more blank than its titles.
                 .fixed("PROTOCOL", WIDTH, group -> Columns.pad(group.protocol(), WIDTH) + " ");
         out.println(table.toString().stripLeading());

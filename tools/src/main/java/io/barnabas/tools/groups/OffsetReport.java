@@ -7,6 +7,8 @@ import io.barnabas.clients.admin.GroupType;
 import io.barnabas.clients.admin.MemberDescription;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.Result;
 import io.barnabas.tools.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -20,24 +22,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Prints the positions of groups: one line for each partition that has a committed offset or an assigned member. */
-final class OffsetReport {
+/**
+ * One group in the result of {@code --describe --offsets}.
+ *
+ * @param rows one for each partition that has a committed offset or an assigned member
+ * @param ends the end offsets that are known, also of other groups' partitions
+ */
+record OffsetReport(ConsumerGroupDescription group, List<Row> rows, Map<TopicPartition, Long> ends, boolean verbose)
+        implements Result {
     private static final String NONE = "-";
 
-    private final Cluster cluster;
-    private final GroupDescriber describer;
-    private final PrintStream out;
-    private final PrintStream err;
-
-    OffsetReport(Cluster cluster, GroupDescriber describer, PrintStream out, PrintStream err) {
-        this.cluster = cluster;
-        this.describer = describer;
-        this.out = out;
-        this.err = err;
-    }
-
     /** One line. The reader is null for a partition without a member. */
-    private record Row(TopicPartition partition, MemberDescription reader, OffsetAndMetadata committed) {
+    record Row(TopicPartition partition, MemberDescription reader, OffsetAndMetadata committed) {
         Long offset() {
             return committed == null ? null : committed.offset();
         }
@@ -59,7 +55,9 @@ final class OffsetReport {
         }
     }
 
-    void print(Collection<String> groups, boolean verbose) throws InterruptedException {
+    /** Describes the groups, sorted by name, and warns of partitions whose end is unknown. */
+    static List<OffsetReport> of(Cluster cluster, Collection<String> groups, boolean verbose, PrintStream err)
+            throws InterruptedException {
         Map<String, CompletableFuture<ConsumerGroupDescription>> asked = cluster.requestDescriptions(groups);
         Map<String, CompletableFuture<Map<TopicPartition, OffsetAndMetadata>>> committed =
                 cluster.requestCommitted(asked.keySet());
@@ -74,13 +72,9 @@ final class OffsetReport {
         Map<TopicPartition, Long> ends = partitions.isEmpty() ? Map.of() : cluster.availableEnds(partitions);
         partitions.removeAll(ends.keySet());
         GroupTables.warnOfUnknownLag(partitions, "they have no leader that answers", err);
-        for (ConsumerGroupDescription group : descriptions.values()) {
-            describer.announce(group);
-            List<Row> ofGroup = rows.get(group.groupId());
-            if (group.state() != ConsumerGroupState.DEAD && !ofGroup.isEmpty()) {
-                print(group, ofGroup, ends, verbose);
-            }
-        }
+        List<OffsetReport> reports = new ArrayList<>();
+        descriptions.forEach((name, group) -> reports.add(new OffsetReport(group, rows.get(name), ends, verbose)));
+        return reports;
     }
 
     /** Lists the assigned partitions first, starting with the members that have the most. Those with only an offset follow. */
@@ -113,8 +107,11 @@ final class OffsetReport {
         partitions.forEach(partition -> rows.add(new Row(partition, reader, committed.get(partition))));
     }
 
-    private void print(
-            ConsumerGroupDescription group, List<Row> rows, Map<TopicPartition, Long> ends, boolean verbose) {
+    @Override
+    public void printText(PrintStream out) {
+        if (group.state() == ConsumerGroupState.DEAD || rows.isEmpty()) {
+            return;
+        }
         boolean classic = group.type() == GroupType.CLASSIC;
         Table<Row> table = GroupTables.ofPartitions(rows, row -> group.groupId(), Row::partition);
         if (verbose && !classic) {
@@ -122,7 +119,7 @@ final class OffsetReport {
         }
         table.fixed("CURRENT-OFFSET", Table.WIDTH, Row::offset)
                 .fixed("LOG-END-OFFSET", Table.WIDTH, row -> ends.get(row.partition()))
-                .fixed("LAG", Table.WIDTH, row -> lag(row.offset(), ends.get(row.partition())))
+                .fixed("LAG", Table.WIDTH, this::lag)
                 .growing("CONSUMER-ID", Table.WIDTH, Row::consumerId)
                 .growing("HOST", Table.WIDTH, Row::host)
                 .fixed("CLIENT-ID", 0, Row::clientId);
@@ -131,7 +128,21 @@ final class OffsetReport {
         out.print(table + (classic && !TerminalOutput.isTerminal(out) ? "" : "\n"));
     }
 
-    private static Long lag(Long offset, Long end) {
-        return offset == null || end == null ? null : end - offset;
+    private Long lag(Row row) {
+        Long end = ends.get(row.partition());
+        return row.offset() == null || end == null ? null : end - row.offset();
+    }
+
+    @Override
+    public JsonObject json() {
+        List<Row> sorted =
+                rows.stream().sorted(Comparator.comparing(Row::partition)).toList();
+        return GroupJson.withTotalLag(group, rows.stream().map(this::lag).toList())
+                .withEach("partitions", sorted, row -> JsonObject.ofPartition(row.partition())
+                        .with("offset", row.offset())
+                        .with("leaderEpoch", row.leaderEpoch())
+                        .with("endOffset", ends.get(row.partition()))
+                        .with("lag", lag(row))
+                        .with("member", row.reader() == null ? null : GroupJson.identity(row.reader())));
     }
 }

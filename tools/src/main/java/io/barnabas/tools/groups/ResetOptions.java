@@ -31,8 +31,9 @@ final class ResetOptions {
     @Option(
             names = "--to-datetime",
             paramLabel = "TIME",
-            description = "The first record since a time such as 2026-09-21T14:13:22. It is UTC unless a zone"
-                    + " such as +02:00 follows.")
+            description =
+                    "The first record since a time. 2026-09-21T12:00 is noon in UTC, whatever the time zone of this machine."
+                            + " For local time, add its offset: 2026-09-21T12:00+02:00.")
     String toDateTime;
 
     @Option(

@@ -50,18 +50,15 @@ final class ResetPlanner {
         this.hints = hints;
     }
 
-    /** The new offsets, sorted by partition. */
-    Map<TopicPartition, Long> plan(String group, boolean exists) throws InterruptedException {
-        if (!exists && scope.allTopics && options.fromFile == null && options.execute) {
+    /** The new offsets, sorted by partition. A group fails if the file does not name it, or if --all-topics cannot reset it because it does not exist. */
+    ResetResult.Group plan(String group, boolean exists) throws InterruptedException {
+        failed = false;
+        if (!exists && scope.allTopics && options.fromFile == null) {
             hints.accept("there is no group '" + group + "', so --all-topics has found nothing to reset.");
-            failed = true;
+            failed = options.execute;
         }
-        return plan(group, partitions(group));
-    }
-
-    /** Whether a group has got no plan, because it does not exist or the file does not name it. */
-    boolean hasFailed() {
-        return failed;
+        Map<TopicPartition, Long> offsets = plan(group, partitions(group));
+        return new ResetResult.Group(group, offsets, exists, failed);
     }
 
     private Collection<TopicPartition> partitions(String group) throws InterruptedException {

@@ -3,11 +3,13 @@ package io.barnabas.tools.groups;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ConsumerGroupDescription;
+import io.barnabas.clients.admin.ConsumerGroupListing;
 import io.barnabas.clients.admin.ConsumerGroupState;
 import io.barnabas.clients.admin.GroupType;
 import io.barnabas.clients.consumer.OffsetAndMetadata;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Result;
 import io.barnabas.tools.Table;
 import io.barnabas.tools.TerseException;
 import java.io.PrintStream;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -60,13 +63,14 @@ public final class ShareGroupCommand extends GroupTool {
     public Integer call() throws InterruptedException {
         options.check(given());
         try (Admin admin = options.connection.connect(options.timeoutMs, DEFAULT_TIMEOUT_MS)) {
-            ShareGroups shares = new ShareGroups(admin, out, err);
-            List<String> groups =
-                    options.scope.allGroups ? List.copyOf(shares.all().keySet()) : options.scope.groups;
+            ShareGroups shares = new ShareGroups(admin, err);
+            List<String> groups = options.scope.allGroups
+                    ? shares.all().stream().map(ConsumerGroupListing::groupId).toList()
+                    : options.scope.groups;
             if (options.list) {
-                shares.list(options.state);
+                options.json.print(shares.list(options.state), out);
             } else if (options.describe) {
-                describe(new Cluster(admin), shares, groups);
+                options.json.printEach("groups", out, found -> describe(new Cluster(admin), shares, groups, found));
             } else if (options.delete) {
                 return delete(admin, groups);
             } else if (options.reset) {
@@ -78,6 +82,11 @@ public final class ShareGroupCommand extends GroupTool {
             }
         }
         return SUCCESS;
+    }
+
+    @Override
+    PrintStream messages() {
+        return options.json.messages(out, err);
     }
 
     @Override
@@ -95,10 +104,11 @@ public final class ShareGroupCommand extends GroupTool {
     }
 
     /** As for consumer groups, the report that a group does not exist is no failure. */
-    private void describe(Cluster cluster, ShareGroups shares, List<String> groups) throws InterruptedException {
+    private void describe(Cluster cluster, ShareGroups shares, List<String> groups, Consumer<Result> found)
+            throws InterruptedException {
         for (var asked : new TreeMap<>(cluster.admin().describeShareGroups(groups)).entrySet()) {
             try {
-                shares.describe(asked.getValue(), options);
+                found.accept(shares.describe(asked.getValue(), options));
             } catch (GroupCommandException e) {
                 if (GroupCommandException.error(e.getCause()) != Errors.GROUP_ID_NOT_FOUND
                         || isConsumerGroup(cluster, asked.getKey())) {
@@ -127,8 +137,10 @@ public final class ShareGroupCommand extends GroupTool {
                             partition, offset.startOffset() < 0 ? null : new OffsetAndMetadata(offset.startOffset())));
             return offsets;
         };
-        ResetPlanner planner = new ResetPlanner(cluster, current, options.scope, options.target, out, this::hint);
-        Map<TopicPartition, Long> plan = planner.plan(group, found.isPresent());
+        ResetPlanner planner =
+                new ResetPlanner(cluster, current, options.scope, options.target, messages(), this::hint);
+        ResetResult.Group planned = planner.plan(group, found.isPresent());
+        Map<TopicPartition, Long> plan = planned.offsets();
         if (options.target.toCurrent) {
             // The planner takes the end of the log for these, which would skip the backlog of a group that starts
             // earlier.
@@ -141,9 +153,13 @@ public final class ShareGroupCommand extends GroupTool {
                 ShareGroups.get(stored, ALTER_CALL);
             }
         }
-        Map<String, Map<TopicPartition, Long>> plans = Map.of(group, plan);
-        out.println(options.target.export ? ResetPlanFile.write(plans, true) : GroupTables.ofPlans(plans));
-        return planner.hasFailed() ? FAILURE : SUCCESS;
+        options.json.print(new ResetResult(List.of(planned), options.target.execute, this::text), out);
+        return planned.failed() ? FAILURE : SUCCESS;
+    }
+
+    private String text(Map<String, Map<TopicPartition, Long>> plans) {
+        return (options.target.export ? ResetPlanFile.write(plans, true) : GroupTables.ofPlans(plans))
+                + System.lineSeparator();
     }
 
     /** Refuses a group id that a consumer group uses, also in a dry run. Brokers report such a group like an unknown share group. */

@@ -3,6 +3,7 @@ package io.barnabas.tools.groups;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.tools.JsonOption;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -74,10 +75,14 @@ final class ShareGroupCommandOptions {
     @Mixin
     final ResetOptions target = new ResetOptions();
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     /** @throws UsageException when the options do not go together */
     void check(GivenOptions given) {
         given.require("bootstrap-server");
         given.requireOne("list", "describe", "delete", "reset-offsets", "delete-offsets", "export-offsets");
+        given.exclude("json", "delete", "delete-offsets", "export-offsets", "export");
         given.exclude("group", "all-groups", "list");
         // An ignored --dry-run or --topic would change more than the user expects.
         onlyWith(given, reset, "--reset-offsets", ResetOptions.TARGETS);

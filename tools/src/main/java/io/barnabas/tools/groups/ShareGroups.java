@@ -9,6 +9,7 @@ import io.barnabas.clients.admin.MemberDescription;
 import io.barnabas.clients.admin.SharePartitionOffset;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Result;
 import io.barnabas.tools.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -22,49 +23,54 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Reads share groups from the cluster and prints them as Apache Kafka 4.4 does. */
+/** Reads share groups from the cluster and lays them out as Apache Kafka 4.4 does. */
 final class ShareGroups {
+    static final int NUMBER_WIDTH = 13;
+
     private static final String DESCRIBE_CALL = "describeShareGroups(api=FIND_COORDINATOR)";
     private static final String OFFSETS_CALL = "listShareGroupOffsets(api=FIND_COORDINATOR)";
     private static final int COUNT_WIDTH = 12;
-    private static final int NUMBER_WIDTH = 13;
+
     private static final int ASSIGNMENT_EPOCH_WIDTH = 17;
 
     private final Admin admin;
-    private final PrintStream out;
+
     private final PrintStream err;
 
-    ShareGroups(Admin admin, PrintStream out, PrintStream err) {
+    ShareGroups(Admin admin, PrintStream err) {
         this.admin = admin;
-        this.out = out;
+
         this.err = err;
     }
 
-    /** The states of all share groups, sorted by name. */
-    Map<String, ConsumerGroupState> all() throws InterruptedException {
-        Map<String, ConsumerGroupState> states = new TreeMap<>();
-        for (ConsumerGroupListing group : new GroupLister(admin).ofAllTypes()) {
-            if (group.type().orElse(GroupType.CLASSIC) == GroupType.SHARE) {
-                states.put(group.groupId(), group.state().orElse(ConsumerGroupState.UNKNOWN));
-            }
-        }
-        return states;
+    /** All share groups, sorted by name. */
+    List<ConsumerGroupListing> all() throws InterruptedException {
+        return new GroupLister(admin)
+                .ofAllTypes().stream()
+                        .filter(group -> GroupList.typeOf(group) == GroupType.SHARE)
+                        .sorted(Comparator.comparing(ConsumerGroupListing::groupId))
+                        .toList();
     }
 
     /** @param stateNames the states, separated by commas; empty for all groups, and null to omit the column */
-    void list(String stateNames) throws InterruptedException {
+    GroupList list(String stateNames) throws InterruptedException {
         if (stateNames == null) {
-            all().keySet().forEach(out::println);
-            return;
+            List<ConsumerGroupListing> all = all();
+            return new GroupList(all, out -> all.forEach(group -> out.println(group.groupId())));
         }
         Set<ConsumerGroupState> wanted = GroupLister.states(
                 stateNames, EnumSet.of(ConsumerGroupState.STABLE, ConsumerGroupState.DEAD, ConsumerGroupState.EMPTY));
-        Map<String, ConsumerGroupState> states = all();
-        states.values().removeIf(state -> !wanted.isEmpty() && !wanted.contains(state));
-        Table<String> table = new Table<>(states.keySet())
-                .growing("GROUP", Table.WIDTH, group -> group)
-                .fixed("STATE", 0, states::get);
-        out.println(table.toString().stripLeading());
+        List<ConsumerGroupListing> groups = all().stream()
+                .filter(group -> wanted.isEmpty() || wanted.contains(stateOf(group)))
+                .toList();
+        Table<ConsumerGroupListing> table = new Table<>(groups)
+                .growing("GROUP", Table.WIDTH, ConsumerGroupListing::groupId)
+                .fixed("STATE", 0, ShareGroups::stateOf);
+        return new GroupList(groups, out -> out.println(table.toString().stripLeading()));
+    }
+
+    private static ConsumerGroupState stateOf(ConsumerGroupListing group) {
+        return group.state().orElse(ConsumerGroupState.UNKNOWN);
     }
 
     ConsumerGroupDescription description(String group) throws InterruptedException {
@@ -115,52 +121,34 @@ final class ShareGroups {
         return GroupCommandException.ofCall(cause, call, hint);
     }
 
-    void describe(CompletableFuture<ConsumerGroupDescription> asked, ShareGroupCommandOptions options)
+    Result describe(CompletableFuture<ConsumerGroupDescription> asked, ShareGroupCommandOptions options)
             throws InterruptedException {
         ConsumerGroupDescription group = get(asked, DESCRIBE_CALL);
         if (!options.members && options.state == null) {
-            printOffsets(group.groupId(), options.verbose);
-            return;
+            return offsetReport(group, options.verbose);
         }
         if (group.members().isEmpty()) {
             err.println("\nShare group '" + group.groupId() + "' has no active members.");
         }
         if (options.state != null) {
-            printState(group, options.verbose);
-        } else if (!group.members().isEmpty()) {
-            printMembers(group, options.verbose);
+            return new DescribedGroup(group, false, state(group, options.verbose));
         }
+        return new DescribedGroup(group, true, group.members().isEmpty() ? null : members(group, options.verbose));
     }
 
-    private void printOffsets(String group, boolean verbose) throws InterruptedException {
-        Map<TopicPartition, SharePartitionOffset> offsets = offsets(group, true);
+    private ShareOffsetReport offsetReport(ConsumerGroupDescription group, boolean verbose)
+            throws InterruptedException {
+        Map<TopicPartition, SharePartitionOffset> offsets = offsets(group.groupId(), true);
         GroupTables.warnOfUnknownLag(
                 offsets.keySet().stream()
                         .filter(partition -> offsets.get(partition).equals(SharePartitionOffset.UNAVAILABLE))
                         .toList(),
                 "their partition of __share_group_state is unavailable",
                 err);
-        if (offsets.isEmpty()) {
-            out.println("\nShare group '" + group + "' has no offset information.");
-            return;
-        }
-        Table<TopicPartition> table = GroupTables.ofPartitions(offsets.keySet(), row -> group, row -> row);
-        if (verbose) {
-            table.fixed(
-                    "LEADER-EPOCH", NUMBER_WIDTH, row -> known(offsets.get(row).leaderEpoch()));
-        }
-        out.println(table.fixed(
-                        "START-OFFSET",
-                        NUMBER_WIDTH,
-                        row -> known(offsets.get(row).startOffset()))
-                .fixed("LAG", 0, row -> known(offsets.get(row).lag())));
+        return new ShareOffsetReport(group, offsets, verbose);
     }
 
-    private static Long known(long number) {
-        return number < 0 ? null : number;
-    }
-
-    private void printMembers(ConsumerGroupDescription group, boolean verbose) {
+    private static Table<?> members(ConsumerGroupDescription group, boolean verbose) {
         List<MemberDescription> members = new ArrayList<>(group.members());
         members.sort(Comparator.comparing(MemberDescription::consumerId));
         Table<MemberDescription> table = GroupTables.ofMembers(group.groupId(), members, COUNT_WIDTH);
@@ -168,10 +156,10 @@ final class ShareGroups {
             table.fixed(
                     "MEMBER-EPOCH", NUMBER_WIDTH, member -> member.memberEpoch().orElseThrow());
         }
-        out.println(table.fixed("ASSIGNMENT", 0, member -> GroupTables.text(member.assignment())));
+        return table.fixed("ASSIGNMENT", 0, member -> GroupTables.text(member.assignment()));
     }
 
-    private void printState(ConsumerGroupDescription group, boolean verbose) {
+    private static Table<?> state(ConsumerGroupDescription group, boolean verbose) {
         Table<ConsumerGroupDescription> table =
                 GroupTables.ofState(group).fixed("STATE", Table.WIDTH, ConsumerGroupDescription::state);
         if (verbose) {
@@ -179,6 +167,6 @@ final class ShareGroups {
                     .fixed("ASSIGNMENT-EPOCH", ASSIGNMENT_EPOCH_WIDTH, row -> row.targetAssignmentEpoch()
                             .orElseThrow());
         }
-        out.println(table.fixed("#MEMBERS", 0, row -> row.members().size()));
+        return table.fixed("#MEMBERS", 0, row -> row.members().size());
     }
 }

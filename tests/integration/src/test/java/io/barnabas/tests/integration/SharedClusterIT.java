@@ -293,6 +293,23 @@ class SharedClusterIT {
     }
 
     @Test
+    void shouldTellAScriptTheLagOfAGroupThatAResetHasCreated() {
+        admin.create("backlog", 1, 3, Map.of());
+        Events.write(bootstrap, "backlog", 0, 5, "none");
+        String group = "--timeout 60000 --json --group late ";
+
+        expect(
+                0,
+                cluster.command(
+                        "kafka-consumer-groups.sh", group + "--reset-offsets --topic backlog --to-offset 2 --execute"),
+                "\"outcome\":\"EXECUTED\",\"createsGroup\":true");
+        RunningProcess described = cluster.command("kafka-consumer-groups.sh", group + "--describe");
+
+        expect(0, described, "\"totalLag\":3,\"unknownLagCount\":0");
+        assertEquals(1, described.out().size(), described::transcript);
+    }
+
+    @Test
     void shouldSharePartitionsInAGroupOfTheConsumerProtocol() {
         // Given
         admin.create("halves", 2, 3, Map.of());

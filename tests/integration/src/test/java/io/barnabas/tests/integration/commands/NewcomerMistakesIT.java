@@ -127,17 +127,20 @@ class NewcomerMistakesIT {
             assertEquals(0, terminal.awaitExit(LIMIT), terminal::transcript);
 
             // Then
+            String newGroup = "WARN: There is no consumer group 'a\\u001b[2J'. Storing offsets for it creates it.";
             assertEquals(
                     List.of(
                             "Error while executing topic command : Topic 'order' does not exist as expected",
                             "ERROR java.lang.IllegalArgumentException",
                             "\033[36mHint: did you mean the topic 'orders'?\033[0m",
                             "Error while executing topic command : Topic 'nothing' does not exist as expected",
+                            newGroup,
                             "",
                             "GROUP           TOPIC           PARTITION  NEW-OFFSET",
                             "a\\u001b[2J      orders          0          0",
                             "a\\u001b[2J      orders          1          0",
-                            "a\\u001b[2J      orders          2          0"),
+                            "a\\u001b[2J      orders          2          0",
+                            newGroup),
                     terminal.out());
         }
         String errors = Files.readString(work.resolve("errors.txt"));
