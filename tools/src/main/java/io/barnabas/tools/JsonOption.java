@@ -1,6 +1,7 @@
 package io.barnabas.tools;
 
 import io.barnabas.cli.Heading;
+import io.barnabas.cli.UsageException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,13 @@ public final class JsonOption {
             if (complete || !parts.isEmpty()) {
                 new JsonObject().withEach(field, parts, Result::json).println(out);
             }
+        }
+    }
+
+    /** @throws UsageException if the option is given, for a subcommand that inherits it but has no result */
+    public void refuse(String subcommand) {
+        if (on) {
+            throw new UsageException("Option \"[json]\" can't be used with the command " + subcommand);
         }
     }
 

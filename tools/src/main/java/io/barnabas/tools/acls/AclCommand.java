@@ -19,12 +19,10 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,11 +44,6 @@ import picocli.CommandLine.Mixin;
 public final class AclCommand extends AdminTool {
     private static final Set<String> AUTHORIZERS =
             Set.of("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
-
-    /** The order of the output. Apache's command has no defined order. */
-    private static final Comparator<ResourcePattern> ORDER = Comparator.comparing(ResourcePattern::resourceType)
-            .thenComparing(ResourcePattern::patternType)
-            .thenComparing(ResourcePattern::name);
 
     @Mixin
     final AclCommandOptions options = new AclCommandOptions();
@@ -83,9 +76,7 @@ public final class AclCommand extends AdminTool {
         } else if (!options.explain.isEmpty()) {
             AclExplanation explanation = AclExplanation.parse(options.explain);
             try (AclService acls = connect()) {
-                explanation
-                        .lines(Acls.of(acls.describe(explanation.relevant())))
-                        .forEach(out::println);
+                options.json.print(explanation.answer(Acls.of(acls.describe(explanation.relevant()))), out);
             }
         } else {
             List<String> principals = AclArguments.principals(options.principals);
@@ -135,7 +126,7 @@ public final class AclCommand extends AdminTool {
         }
     }
 
-    private static String lines(Collection<AccessControlEntry> entries) {
+    static String lines(Collection<AccessControlEntry> entries) {
         return String.join("\n", entries.stream().map(entry -> "\t" + entry).toList());
     }
 
@@ -181,30 +172,12 @@ public final class AclCommand extends AdminTool {
         for (ResourcePatternFilter resource : resources.isEmpty() ? Set.of(ResourcePatternFilter.ANY) : resources) {
             found.addAll(acls.describe(new AclBindingFilter(resource, AccessControlEntryFilter.ANY)));
         }
-        if (principals.isEmpty()) {
-            print(found);
-        }
-        for (String principal : principals) {
-            out.println("ACLs for principal `" + principal + "`");
-            print(found.stream()
-                    .filter(acl -> acl.entry().principal().equals(principal))
-                    .toList());
-        }
-    }
-
-    private void print(Collection<AclBinding> acls) {
-        Map<ResourcePattern, Set<AccessControlEntry>> entries = new TreeMap<>(ORDER);
-        for (AclBinding acl : acls) {
-            entries.computeIfAbsent(acl.pattern(), pattern -> new LinkedHashSet<>())
-                    .add(acl.entry());
-        }
-        entries.forEach((pattern, ofPattern) ->
-                out.println("Current ACLs for resource `" + pattern + "`: \n " + lines(ofPattern) + " \n"));
+        options.json.print(new AclList(found, principals), out);
     }
 
     /** Apache's command reports failures on standard output. */
     @Override
     protected int failed(Exception failure) {
-        return failed(out, "Error while executing ACL command: ", failure);
+        return failed(options.json.messages(out, err), "Error while executing ACL command: ", failure);
     }
 }

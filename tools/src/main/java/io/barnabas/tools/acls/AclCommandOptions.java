@@ -4,6 +4,7 @@ import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
 import io.barnabas.common.acl.PatternType;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code kafka-acls.sh}. */
@@ -140,6 +142,9 @@ final class AclCommandOptions {
     @Option(names = "--force", description = "With --remove: do not ask for confirmation.")
     boolean force;
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     @Heading("Directly in ZooKeeper, instead of --bootstrap-server (deprecated)")
     @Option(
             names = "--authorizer-properties",
@@ -192,6 +197,7 @@ final class AclCommandOptions {
         throwIf(
                 given.among("add", "remove", "list", "explain").size() != 1,
                 "Command must include exactly one action: --list, --add, --remove.");
+        given.exclude("json", "add", "remove");
         given.exclude("list", "producer", "consumer", "allow-host", "allow-principal", "deny-host", "deny-principal");
         given.exclude("producer", "operation", "deny-principal", "deny-host");
         given.exclude("consumer", "operation", "deny-principal", "deny-host");

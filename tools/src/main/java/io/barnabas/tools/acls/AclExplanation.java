@@ -11,8 +11,9 @@ import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePatternFilter;
 import io.barnabas.common.acl.ResourceType;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -64,40 +65,22 @@ record AclExplanation(String principal, AclOperation operation, ResourceType typ
     }
 
     /** The answer for most hosts, and for each host with another one. */
-    List<String> lines(Acls acls) {
-        List<String> lines = new ArrayList<>();
+    AclAnswer answer(Acls acls) {
         AclDecision usual = decide(acls, OTHER_HOST);
-        lines.add(principal + " " + verdict(usual) + " " + operation.title() + " " + type.title() + " " + name + ".");
-        lines.add(reason(usual));
+        Map<String, AclDecision> exceptions = new LinkedHashMap<>();
         Set<String> hosts = new TreeSet<>();
         acls.matching(relevant()).forEach(acl -> hosts.add(acl.entry().host()));
         hosts.remove(AccessControlEntry.ANY_HOST);
         for (String host : hosts) {
             AclDecision there = decide(acls, host);
             if (there.isAllowed(false) != usual.isAllowed(false)) {
-                lines.add("From host " + host + " it " + verdict(there) + ". " + reason(there));
+                exceptions.put(host, there);
             }
         }
-        lines.add("A principal in super.users of the brokers may do everything.");
-        return lines;
+        return new AclAnswer(this, usual, exceptions);
     }
 
     private AclDecision decide(Acls acls, String host) {
         return acls.decide(new AclClient(principal, () -> host), operation, type, name);
-    }
-
-    private static String verdict(AclDecision decision) {
-        return decision.isAllowed(false) ? "may" : "may not";
-    }
-
-    private static String reason(AclDecision decision) {
-        return switch (decision.outcome()) {
-            case ALLOWED, DENIED ->
-                "This ACL decides: " + decision.acl().entry() + " of `"
-                        + decision.acl().pattern() + "`.";
-            case NOT_ALLOWED -> "There are ACLs for this resource, but none of them allows it.";
-            case NO_ACLS ->
-                "There is no ACL for this resource. Brokers with allow.everyone.if.no.acl.found=true allow it.";
-        };
     }
 }

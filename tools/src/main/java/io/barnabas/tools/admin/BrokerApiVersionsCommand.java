@@ -4,14 +4,12 @@ import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
-import io.barnabas.clients.VersionRange;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.BrokerApiVersions;
-import io.barnabas.clients.admin.BrokerApiVersions.ApiVersion;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.common.Node;
-import io.barnabas.common.protocol.ApiKeys;
-import io.barnabas.common.protocol.ApiMessageType.ListenerType;
+import io.barnabas.tools.JsonOption;
+import io.barnabas.tools.Result;
 import io.barnabas.tools.SharedHelp;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,10 +17,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-broker-api-versions.sh}: prints the API versions that each broker supports. */
@@ -48,6 +47,11 @@ public final class BrokerApiVersionsCommand extends AdminTool {
     @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
     String commandConfig;
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
+    private int exitCode = SUCCESS;
+
     BrokerApiVersionsCommand(PrintStream out, PrintStream err) {
         super(Syntax.JOPT, out, err);
     }
@@ -59,70 +63,30 @@ public final class BrokerApiVersionsCommand extends AdminTool {
     @Override
     public Integer call() throws ExecutionException, InterruptedException, IOException {
         try (Admin admin = connect(bootstrapServer, commandConfig, null)) {
-            return describe(admin);
-        }
-    }
-
-    private int describe(Admin admin) throws ExecutionException, InterruptedException {
-        List<Node> brokers = new ArrayList<>(admin.describeCluster().get().nodes());
-        brokers.sort(Comparator.comparingInt(Node::id));
-        Map<Node, CompletableFuture<BrokerApiVersions>> answers =
-                admin.describeApiVersions(brokers, CallOptions.DEFAULT);
-        int exitCode = SUCCESS;
-        for (Node broker : brokers) {
-            try {
-                out.print(broker + " -> " + text(answers.get(broker).get()) + "\n");
-            } catch (ExecutionException e) {
-                if (e.getCause() instanceof BootstrapException) {
-                    throw e;
-                }
-                out.print(broker + " -> ERROR: " + kafkaText(e.getCause()) + "\n");
-                exitCode = FAILURE;
-            }
+            json.printEach("brokers", out, found -> describe(admin, found));
         }
         return exitCode;
     }
 
-    private static String text(BrokerApiVersions broker) {
-        Map<Short, String> lines = new TreeMap<>();
-        for (ApiVersion version : broker.versions()) {
-            // Apache's command is not told about them, and scripts compare the outputs.
-            if (!ApiKeys.hasId(version.apiKey())
-                    || !ApiKeys.forId(version.apiKey()).isPrivate()) {
-                lines.put(version.apiKey(), text(version));
+    private void describe(Admin admin, Consumer<Result> found) throws ExecutionException, InterruptedException {
+        List<Node> brokers = new ArrayList<>(admin.describeCluster().get().nodes());
+        brokers.sort(Comparator.comparingInt(Node::id));
+        Map<Node, CompletableFuture<BrokerApiVersions>> answers =
+                admin.describeApiVersions(brokers, CallOptions.DEFAULT);
+        for (Node broker : brokers) {
+            try {
+                found.accept(new BrokerApis(broker, answers.get(broker).get().versions(), null));
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof BootstrapException) {
+                    throw e;
+                }
+                BrokerApis failed = new BrokerApis(broker, List.of(), e.getCause());
+                found.accept(failed);
+                if (json.isOn()) {
+                    err.print(failed.failureLine());
+                }
+                exitCode = FAILURE;
             }
         }
-        for (ApiKeys api : ApiKeys.values()) {
-            if (api.messageType.listeners().contains(ListenerType.ZK_BROKER)
-                    || api.messageType.listeners().contains(ListenerType.BROKER)) {
-                lines.putIfAbsent(api.id, api.name + "(" + api.id + "): UNSUPPORTED");
-            }
-        }
-        return "(\n\t" + String.join(",\n\t", lines.values()) + "\n)";
-    }
-
-    private static String text(ApiVersion version) {
-        boolean known = ApiKeys.hasId(version.apiKey());
-        StringBuilder text = new StringBuilder(known ? ApiKeys.forId(version.apiKey()).name : "UNKNOWN");
-        text.append('(').append(version.apiKey()).append("): ").append(version.minVersion());
-        if (version.minVersion() != version.maxVersion()) {
-            text.append(" to ").append(version.maxVersion());
-        }
-        if (known) {
-            ApiKeys api = ApiKeys.forId(version.apiKey());
-            short newest = api.messageType.latestVersionUnstable()
-                    ? api.latestVersion()
-                    : VersionRange.of(api).max();
-            if (newest < version.minVersion()) {
-                text.append(" [unusable: node too new]");
-            } else if (version.maxVersion() < api.oldestVersion()) {
-                text.append(" [unusable: node too old]");
-            } else {
-                text.append(" [usable: ")
-                        .append(Math.min(newest, version.maxVersion()))
-                        .append(']');
-            }
-        }
-        return text.toString();
     }
 }

@@ -9,14 +9,13 @@ import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.ClientQuotaAlteration;
 import io.barnabas.clients.admin.ClientQuotaAlteration.Op;
 import io.barnabas.clients.admin.ClientQuotaEntity;
-import io.barnabas.clients.admin.ScramCredentialInfo;
 import io.barnabas.clients.admin.UserScramCredentialAlteration;
 import io.barnabas.clients.admin.UserScramCredentialAlteration.Deletion;
 import io.barnabas.clients.admin.UserScramCredentialAlteration.Upsertion;
 import io.barnabas.clients.admin.UserScramCredentials;
-import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.security.scram.ScramMechanism;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.ToolException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 
 /** Describes and changes what brokers store for their clients: quotas, and the SCRAM credentials of users. */
@@ -52,35 +50,33 @@ final class ClientEntityConfigs {
         return type.equals(USERS) || type.equals(CLIENTS) || type.equals(IPS);
     }
 
-    /** Returns false if the credentials of a user could not be read. */
-    boolean describe(PrintStream out) throws ExecutionException, InterruptedException {
-        quotas.describe(types, names, out);
-        boolean complete = true;
-        // A default entity has no credentials.
-        if (types.equals(List.of(USERS)) && !names.contains("")) {
-            for (UserScramCredentials user :
-                    admin.describeUserScramCredentials(names).get()) {
-                complete &= describe(user, out);
-            }
+    /** Prints the quotas and credentials. Returns false if the credentials of a user could not be read. */
+    boolean describe(JsonOption json, PrintStream out, PrintStream err)
+            throws ExecutionException, InterruptedException {
+        Map<ClientQuotaEntity, Map<String, Double>> found = quotas.quotas(types, names);
+        List<UserScramCredentials> users = null;
+        try {
+            users = credentials();
+        } finally {
+            // Credentials need another permission than quotas, so a client may get only the quotas.
+            json.print(new ClientEntities(found, users), out);
         }
-        return complete;
+        List<UserScramCredentials> failed =
+                users.stream().filter(user -> user.failure() != null).toList();
+        if (json.isOn()) {
+            failed.forEach(user -> err.println(ClientEntities.failure(user)));
+        }
+        return failed.isEmpty();
     }
 
-    private static boolean describe(UserScramCredentials user, PrintStream out) {
-        ApiException failure = user.failure();
-        if (failure == null) {
-            StringJoiner text = new StringJoiner(", ");
-            for (ScramCredentialInfo info : user.credentials()) {
-                text.add(info.mechanism().mechanismName() + "=iterations=" + info.iterations());
-            }
-            out.println("SCRAM credential configs for user-principal '" + user.user() + "' are " + text);
-        } else if (failure.error() != Errors.RESOURCE_NOT_FOUND) {
-            String exception = failure.error().exceptionName();
-            out.println("Error retrieving SCRAM credential configs for user-principal '" + user.user() + "': "
-                    + exception.substring(exception.lastIndexOf('.') + 1) + ": " + failure.getMessage());
-            return false;
+    private List<UserScramCredentials> credentials() throws ExecutionException, InterruptedException {
+        // A default entity has no credentials.
+        if (!types.equals(List.of(USERS)) || names.contains("")) {
+            return List.of();
         }
-        return true;
+        return admin.describeUserScramCredentials(names).get().stream()
+                .filter(user -> user.failure() == null || user.failure().error() != Errors.RESOURCE_NOT_FOUND)
+                .toList();
     }
 
     void alter(ConfigChanges changes) throws ExecutionException, InterruptedException {

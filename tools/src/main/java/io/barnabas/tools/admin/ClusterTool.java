@@ -5,12 +5,16 @@ import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.JsonOption;
+import io.barnabas.tools.Result;
 import io.barnabas.tools.SharedHelp;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -27,6 +31,9 @@ import picocli.CommandLine.ParentCommand;
             "kafka-cluster.sh cluster-id --bootstrap-server localhost:9093 --config client.properties"
         })
 public final class ClusterTool extends AdminTool {
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     ClusterTool(PrintStream out, PrintStream err) {
         super(Syntax.ARGPARSE, out, err);
     }
@@ -86,8 +93,20 @@ public final class ClusterTool extends AdminTool {
         @Override
         int execute(Admin admin) throws ExecutionException, InterruptedException {
             String clusterId = admin.describeCluster().get().clusterId();
-            tool.out.println(clusterId == null ? "No cluster ID found." : "Cluster ID: " + clusterId);
+            tool.json.print(new FoundId(clusterId), tool.out);
             return clusterId == null ? FAILURE : SUCCESS;
+        }
+    }
+
+    private record FoundId(String clusterId) implements Result {
+        @Override
+        public void printText(PrintStream out) {
+            out.println(clusterId == null ? "No cluster ID found." : "Cluster ID: " + clusterId);
+        }
+
+        @Override
+        public JsonObject json() {
+            return new JsonObject().with("clusterId", clusterId);
         }
     }
 
@@ -110,6 +129,7 @@ public final class ClusterTool extends AdminTool {
 
         @Override
         int execute(Admin admin) throws ExecutionException, InterruptedException {
+            tool.json.refuse("unregister");
             try {
                 admin.unregisterBroker(broker).get();
                 tool.out.println("Broker " + broker + " is no longer registered.");

@@ -117,18 +117,19 @@ public final class ConfigCommand extends AdminTool {
         if (ClientEntityConfigs.isServed(type)) {
             ClientEntityConfigs configs = new ClientEntityConfigs(admin, options.entityTypes(), names);
             if (!options.alter) {
-                return configs.describe(out) ? SUCCESS : FAILURE;
+                return configs.describe(options.json, out, err) ? SUCCESS : FAILURE;
             }
             configs.alter(changes);
             printCompleted(type, names.get(0));
             return SUCCESS;
         }
-        ConfigDescriber describer = new ConfigDescriber(admin, out);
+        ConfigDescriber describer = new ConfigDescriber(admin, options.json.messages(out, err));
         try {
             if (options.alter) {
                 alter(admin, describer, type, names.get(0), changes);
             } else {
-                describer.describe(type, names.isEmpty() ? null : names.get(0), options.all);
+                String name = names.isEmpty() ? null : names.get(0);
+                options.json.printEach("entities", out, found -> describer.describe(type, name, options.all, found));
             }
             return SUCCESS;
         } catch (ExecutionException e) {

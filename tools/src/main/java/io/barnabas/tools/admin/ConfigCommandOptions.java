@@ -4,6 +4,7 @@ import io.barnabas.cli.Choices;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -13,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Defines and validates the options of {@code kafka-configs.sh}, and finds the entities that they name. */
@@ -128,6 +130,9 @@ final class ConfigCommandOptions {
             description = "Settings to remove, so that their defaults apply again. Repeatable.")
     List<String> deleteConfig = new ArrayList<>();
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     @Heading("For old or KRaft scripts")
     @Option(names = "--bootstrap-controller", paramLabel = "HOST:PORT", description = "Refused: it needs KRaft.")
     String bootstrapController;
@@ -198,6 +203,8 @@ final class ConfigCommandOptions {
             throw new UsageException("Command must include exactly one action: --describe, --alter");
         }
         given.exclude("describe", "add-config", "delete-config");
+        // The znodes hold SCRAM keys and other secrets, and only a broker knows which settings are secret.
+        given.exclude("json", "alter", "zookeeper");
         List<String> types = entityTypes();
         if (types.isEmpty()) {
             throw new UsageException("At least one entity type must be specified");

@@ -8,6 +8,7 @@ import io.barnabas.clients.admin.DescribeConfigsOptions;
 import io.barnabas.common.Node;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.CommandFailure;
+import io.barnabas.tools.Result;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,10 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Prints the settings of topics, groups, brokers and loggers. */
+/** Reads the settings of topics, groups, brokers and loggers. */
 final class ConfigDescriber {
     private static final int MAX_TOPIC_NAME_LENGTH = 249;
     private static final Pattern TOPIC_NAME = Pattern.compile("[a-zA-Z0-9._-]+");
@@ -32,11 +34,11 @@ final class ConfigDescriber {
     }
 
     private final Admin admin;
-    private final PrintStream out;
+    private final PrintStream messages;
 
-    ConfigDescriber(Admin admin, PrintStream out) {
+    ConfigDescriber(Admin admin, PrintStream messages) {
         this.admin = admin;
-        this.out = out;
+        this.messages = messages;
     }
 
     static ConfigResource.Type resourceType(String entityType) {
@@ -49,24 +51,25 @@ final class ConfigDescriber {
     }
 
     /**
-     * Prints settings.
+     * Finds the settings of each entity.
      *
      * @param name the entity; empty for the default of all brokers, null for all entities
-     * @param all whether to print default values, too
+     * @param all whether to include default values, too
      */
-    void describe(String type, String name, boolean all) throws ExecutionException, InterruptedException {
+    void describe(String type, String name, boolean all, Consumer<Result> found)
+            throws ExecutionException, InterruptedException {
         if (type.equals(ConfigCommandOptions.GROUPS) && name != null && !all && isUnknownGroup(name)) {
-            out.println("The group '" + name + "' doesn't exist and doesn't have dynamic config.");
+            messages.println("The group '" + name + "' doesn't exist and doesn't have dynamic config.");
             return;
         }
         for (String each : name == null ? all(type) : List.of(name)) {
-            String one = type.substring(0, type.length() - 1);
-            out.println(
-                    each.isEmpty()
-                            ? "Default configs for " + type + " in the cluster are:"
-                            : (all ? "All" : "Dynamic") + " configs for " + one + " " + each + " are:");
-            for (ConfigEntry entry : entries(type, each, all)) {
-                out.println(text(entry));
+            try {
+                found.accept(new EntityConfigs(type, each, all, entries(type, each, all)));
+            } catch (ExecutionException | RuntimeException e) {
+                // Apache's command prints the heading before it asks, which also tells the user which entity has
+                // failed.
+                messages.println(EntityConfigs.heading(type, each, all));
+                throw e;
             }
         }
     }
@@ -89,14 +92,6 @@ final class ConfigDescriber {
         // Old clients can commit offsets with an empty group id, which cannot have settings.
         ids.remove("");
         return List.copyOf(ids);
-    }
-
-    private static String text(ConfigEntry entry) {
-        StringJoiner synonyms = new StringJoiner(", ", "{", "}");
-        for (ConfigEntry.Synonym synonym : entry.synonyms()) {
-            synonyms.add(synonym.source() + ":" + synonym.name() + "=" + synonym.value());
-        }
-        return "  " + entry.name() + "=" + entry.value() + " sensitive=" + entry.sensitive() + " synonyms=" + synonyms;
     }
 
     private List<String> all(String type) throws ExecutionException, InterruptedException {

@@ -92,15 +92,16 @@ public final class DelegationTokenCommand extends AdminTool {
 
     private void describe(Admin admin) throws ExecutionException, InterruptedException {
         List<String> owners = principals(options.owners);
-        out.println(
-                owners.isEmpty()
-                        ? "Calling describe token operation for current user."
-                        : "Calling describe token operation for owners: " + owners);
+        options.json
+                .messages(out, err)
+                .println(
+                        owners.isEmpty()
+                                ? "Calling describe token operation for current user."
+                                : "Calling describe token operation for owners: " + owners);
         // An empty list returns no token. Apache's command sends it, too.
         List<DelegationToken> tokens =
                 admin.describeDelegationToken(owners, CallOptions.DEFAULT).get();
-        out.print("Total number of tokens : " + tokens.size());
-        table.print(tokens);
+        options.json.print(new DelegationTokens(tokens), out);
         if (owners.isEmpty()) {
             out.flush();
             hint("name the owner of the tokens, for example --owner-principal User:alice. Without it, brokers return no"

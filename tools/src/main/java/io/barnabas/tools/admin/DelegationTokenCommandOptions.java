@@ -3,10 +3,12 @@ package io.barnabas.tools.admin;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code kafka-delegation-tokens.sh}. */
@@ -17,7 +19,9 @@ final class DelegationTokenCommandOptions {
             description = "Create a token, and print its id and HMAC. Needs --max-life-time-period.")
     boolean create;
 
-    @Option(names = "--describe", description = "Print the tokens of the owners in --owner-principal.")
+    @Option(
+            names = "--describe",
+            description = "Print the tokens of the owners in --owner-principal. --json leaves out their HMACs.")
     boolean describe;
 
     @Option(names = "--renew", description = "Extend a token. Needs --hmac and --renew-time-period.")
@@ -80,6 +84,9 @@ final class DelegationTokenCommandOptions {
             description = "How long from now until the token expires. -1 deletes it at once.")
     long expiryPeriodMs;
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     /** @throws UsageException if an option is missing, or options do not go together */
     void check(GivenOptions given) {
         if (given.among("create", "renew", "expire", "describe").size() != 1) {
@@ -94,6 +101,7 @@ final class DelegationTokenCommandOptions {
         } else if (expire) {
             given.require("hmac", "expiry-time-period");
         }
+        given.exclude("json", "create", "renew", "expire");
         given.exclude("create", "hmac", "renew-time-period", "expiry-time-period");
         given.exclude("renew", "renewer-principal", "max-life-time-period", "expiry-time-period", "owner-principal");
         given.exclude("expire", "max-life-time-period", "renew-time-period", "owner-principal");

@@ -7,13 +7,12 @@ import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
-import io.barnabas.clients.admin.FeatureMetadata;
-import io.barnabas.clients.admin.FeatureMetadata.LevelRange;
 import io.barnabas.clients.admin.FeatureUpdate;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.server.config.keys.MetadataVersion;
 import io.barnabas.server.levels.ClusterFeature;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -49,7 +49,7 @@ import picocli.CommandLine.ParentCommand;
             "kafka-features.sh --bootstrap-server localhost:9093 --command-config client.properties describe"
         })
 public final class FeatureCommand extends AdminTool {
-    private static final String METADATA_FEATURE = "metadata.version";
+    static final String METADATA_FEATURE = "metadata.version";
 
     @Heading("Connection (before the command)")
     @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
@@ -63,6 +63,9 @@ public final class FeatureCommand extends AdminTool {
             paramLabel = "HOST:PORT",
             description = "Refused: a cluster with ZooKeeper has no KRaft controllers.")
     String bootstrapController;
+
+    @Mixin
+    final JsonOption json = new JsonOption();
 
     FeatureCommand(PrintStream out, PrintStream err) {
         super(Syntax.ARGPARSE, out, err);
@@ -111,7 +114,10 @@ public final class FeatureCommand extends AdminTool {
     static final class Describe extends Subcommand {
         @Override
         int execute(Admin admin) throws ExecutionException, InterruptedException {
-            tool.describe(admin.describeFeatures(CallOptions.DEFAULT).get());
+            tool.json.print(
+                    new FeatureLevels(
+                            admin.describeFeatures(CallOptions.DEFAULT).get()),
+                    tool.out);
             return SUCCESS;
         }
     }
@@ -225,36 +231,15 @@ public final class FeatureCommand extends AdminTool {
                     throw new ExecutionException(failure);
                 }
             }
-            return new TransactionVersionsReport(tool.out).print(responses, ignored) ? SUCCESS : PROBLEMS;
+            TransactionVersionsReport report = TransactionVersionsReport.of(responses, ignored);
+            tool.json.print(report, tool.out);
+            return report.isReady() ? SUCCESS : PROBLEMS;
         }
-    }
-
-    private void describe(FeatureMetadata features) {
-        new TreeMap<>(features.supportedFeatures()).forEach((feature, supported) -> {
-            LevelRange finalized = features.finalizedFeatures().get(feature);
-            String epoch = features.finalizedFeaturesEpoch() < 0 ? "-" : "" + features.finalizedFeaturesEpoch();
-            out.println("Feature: " + feature
-                    + "\tSupportedMinVersion: " + level(feature, supported.minVersion())
-                    + "\tSupportedMaxVersion: " + level(feature, supported.maxVersion())
-                    + "\tFinalizedVersionLevel: " + level(feature, finalized == null ? 0 : finalized.maxVersion())
-                    + "\tEpoch: " + epoch);
-        });
-    }
-
-    private static String level(String feature, short level) {
-        if (!feature.equals(METADATA_FEATURE)) {
-            return String.valueOf(level);
-        }
-        for (MetadataVersion version : MetadataVersion.values()) {
-            if (level > 0 && version.featureLevel() == level) {
-                return version.version();
-            }
-        }
-        return "UNKNOWN [" + level + "]";
     }
 
     private int update(Admin admin, String command, Map<String, FeatureUpdate> updates, boolean dryRun)
             throws ExecutionException, InterruptedException {
+        json.refuse(command);
         if (updates.isEmpty()) {
             throw new UsageException("You must specify at least one feature to " + command);
         }

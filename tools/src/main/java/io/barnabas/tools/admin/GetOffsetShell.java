@@ -14,6 +14,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Hints;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.Times;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-get-offsets.sh}: offsets of partitions, by position or time. */
@@ -83,8 +85,11 @@ public final class GetOffsetShell extends AdminTool {
             names = "--time",
             paramLabel = "TIME",
             description =
-                    "latest (-1): the end. earliest (-2): the start. max-timestamp (-3): the record with the highest timestamp. earliest-local (-4): the start on the broker's disk. latest-tiered (-5): the end in remote storage. Or ms since 1970, or a time such as 2027-01-04T09:00:00Z: the first record of that time or later. A partition without such an offset is left out. Default: ${DEFAULT-VALUE}.")
+                    "latest (-1): the end. earliest (-2): the start. max-timestamp (-3): the record with the highest timestamp. earliest-local (-4): the start on the broker's disk. latest-tiered (-5): the end in remote storage. Or ms since 1970, or a time such as 2027-01-04T09:00:00Z: the first record of that time or later. A partition without such an offset is left out, or has null in JSON. Default: ${DEFAULT-VALUE}.")
     String time = "latest";
+
+    @Mixin
+    final JsonOption json = new JsonOption();
 
     @Heading("For old scripts")
     @Option(names = "--broker-list", paramLabel = "HOST:PORT", description = "The old name of --bootstrap-server.")
@@ -185,15 +190,12 @@ public final class GetOffsetShell extends AdminTool {
         Map<TopicPartition, OffsetSpec> asked = new LinkedHashMap<>();
         partitions.forEach(partition -> asked.put(partition, spec));
         Map<TopicPartition, CompletableFuture<OffsetInfo>> futures = admin.listOffsets(asked);
-        StringBuilder lines = new StringBuilder();
+        List<PartitionOffsets.Row> rows = new ArrayList<>();
         int exitCode = SUCCESS;
         for (TopicPartition partition : partitions) {
             try {
-                long offset = futures.get(partition).get().offset();
-                if (offset != -1) {
-                    lines.append(partition.topic()).append(':').append(partition.partition());
-                    lines.append(':').append(offset).append(System.lineSeparator());
-                }
+                OffsetInfo found = futures.get(partition).get();
+                rows.add(new PartitionOffsets.Row(partition, found.offset(), found.timestamp(), null));
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof ApiException api)) {
                     throw e;
@@ -205,10 +207,11 @@ public final class GetOffsetShell extends AdminTool {
                                         + " failed due to an unexpected error " + api.error());
                 err.println("Skip getting offsets for topic-partition " + partition + " due to error: "
                         + kafkaText(e.getCause()));
+                rows.add(new PartitionOffsets.Row(partition, -1, -1, api.error()));
                 exitCode = FAILURE;
             }
         }
-        out.print(lines);
+        json.print(new PartitionOffsets(rows), out);
         return exitCode;
     }
 }

@@ -6,15 +6,12 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.LogDirDescription;
-import io.barnabas.clients.admin.LogDirDescription.ReplicaInfo;
 import io.barnabas.common.Node;
-import io.barnabas.common.TopicPartition;
-import io.barnabas.tools.JsonObject;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TerseException;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-log-dirs.sh}: prints the log directories of brokers and their partitions as JSON. */
@@ -36,8 +34,8 @@ import picocli.CommandLine.Option;
         footer = {
             "# Show all replicas on all brokers",
             "kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe",
-            "# Show one topic on one broker, and keep only the JSON",
-            "kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe --broker-list 0 --topic-list orders | tail -n 1"
+            "# Show one topic on one broker, as JSON alone and with the free space",
+            "kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe --broker-list 0 --topic-list orders --json"
         })
 public final class LogDirsCommand extends AdminTool {
     private static final String CLIENT_ID = "log-dirs-tool";
@@ -72,6 +70,9 @@ public final class LogDirsCommand extends AdminTool {
             paramLabel = "NAMES",
             description = "Names of topics, separated by commas. Default: all.")
     String topicList = "";
+
+    @Mixin
+    final JsonOption json = new JsonOption();
 
     LogDirsCommand(PrintStream out, PrintStream err) {
         super(Syntax.JOPT, out, err);
@@ -112,14 +113,15 @@ public final class LogDirsCommand extends AdminTool {
                     + ". Current existent brokers: " + joined(existing));
         }
         Set<Integer> asked = wanted.isEmpty() ? existing : wanted;
-        out.println("Querying brokers for log directories information");
+        PrintStream messages = json.messages(out, err);
+        messages.println("Querying brokers for log directories information");
         Map<Integer, Map<String, LogDirDescription>> answers = new TreeMap<>();
         for (Map.Entry<Integer, CompletableFuture<Map<String, LogDirDescription>>> each :
                 admin.describeLogDirs(asked).entrySet()) {
             answers.put(each.getKey(), each.getValue().get());
         }
-        out.println("Received log directory information from brokers " + joined(asked));
-        out.println(json(answers, topics));
+        messages.println("Received log directory information from brokers " + joined(asked));
+        json.print(new LogDirs(answers, topics), out);
     }
 
     private static List<String> list(String words) {
@@ -142,34 +144,5 @@ public final class LogDirsCommand extends AdminTool {
         StringJoiner joined = new StringJoiner(",");
         brokers.forEach(broker -> joined.add(broker.toString()));
         return joined.toString();
-    }
-
-    private static JsonObject json(Map<Integer, Map<String, LogDirDescription>> answers, Set<String> topics) {
-        List<JsonObject> brokers = new ArrayList<>();
-        answers.forEach((broker, dirs) -> {
-            List<JsonObject> logDirs = new ArrayList<>();
-            new TreeMap<>(dirs).forEach((path, dir) -> logDirs.add(json(path, dir, topics)));
-            brokers.add(new JsonObject().with("broker", broker).with("logDirs", logDirs));
-        });
-        return new JsonObject().with("brokers", brokers).with("version", 1);
-    }
-
-    private static JsonObject json(String path, LogDirDescription dir, Set<String> topics) {
-        Map<TopicPartition, ReplicaInfo> replicas = new TreeMap<>();
-        dir.replicaInfos().forEach((partition, info) -> {
-            if (topics.isEmpty() || topics.contains(partition.topic())) {
-                replicas.put(partition, info);
-            }
-        });
-        List<JsonObject> partitions = new ArrayList<>();
-        replicas.forEach((replica, info) -> partitions.add(new JsonObject()
-                .with("partition", replica.toString())
-                .with("size", info.size())
-                .with("offsetLag", info.offsetLag())
-                .with("isFuture", info.isFuture())));
-        return new JsonObject()
-                .with("partitions", partitions)
-                .with("error", dir.error() == null ? null : kafkaName(dir.error()))
-                .with("logDir", path);
     }
 }

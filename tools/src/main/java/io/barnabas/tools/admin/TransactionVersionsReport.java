@@ -7,7 +7,10 @@ import io.barnabas.common.logging.LogText;
 import io.barnabas.common.message.DescribeTransactionVersionsResponseData;
 import io.barnabas.common.message.DescribeTransactionVersionsResponseData.VersionedProducer;
 import io.barnabas.common.protocol.BrokerResponses;
+import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.Report;
+import io.barnabas.tools.Report.Column;
+import io.barnabas.tools.Result;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,8 +21,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** The output of {@code kafka-features.sh check-transactions}. */
-final class TransactionVersionsReport extends Report {
+/**
+ * The result of {@code kafka-features.sh check-transactions}: what keeps Apache Kafka 3.9 from taking the transactions over.
+ *
+ * @param obstacles sentences about the feature and the brokers
+ * @param producers those that may use version 2
+ */
+record TransactionVersionsReport(List<String> obstacles, List<VersionedProducer> producers) implements Result {
     private static final int VERSION_2 = 2;
 
     private static final String ADVICE =
@@ -28,41 +36,75 @@ final class TransactionVersionsReport extends Report {
             others, such as franz-go's, and those that stay idle. The id of a stopped application stays in
             this list until it expires. Name it in --ignore, and also that of a client without version 2.""";
 
-    TransactionVersionsReport(PrintStream out) {
-        super(out);
+    private enum Reason {
+        EPOCH_OVERFLOW("an overflow of its epoch is pending"),
+        NOT_SEEN_SINCE_SWITCH("it has begun no transaction since the switch"),
+        OPEN_TRANSACTION("its open transaction has version 2"),
+        LAST_SEEN_WITH_VERSION_2("it was last seen with version 2");
+
+        private final String text;
+
+        Reason(String text) {
+            this.text = text;
+        }
     }
 
-    /**
-     * Prints what keeps Apache Kafka 3.9 from taking the transactions over, and returns whether that is nothing.
-     *
-     * @param ignored the ids that count only while their transaction is open; null for none
-     */
-    boolean print(BrokerResponses<DescribeTransactionVersionsResponseData> responses, Pattern ignored) {
-        List<String> obstacles = obstacles(responses);
+    /** @param ignored the ids that count only while their transaction is open; null for none */
+    static TransactionVersionsReport of(
+            BrokerResponses<DescribeTransactionVersionsResponseData> responses, Pattern ignored) {
         List<VersionedProducer> producers = responses.received().values().stream()
                 .flatMap(response -> response.producers().stream())
                 .filter(producer -> producer.isOpen() || !matches(ignored, producer.transactionalId()))
                 .sorted(Comparator.comparingLong(VersionedProducer::idleMs))
                 .toList();
-        if (obstacles.isEmpty() && producers.isEmpty()) {
+        return new TransactionVersionsReport(obstacles(responses), producers);
+    }
+
+    boolean isReady() {
+        return obstacles.isEmpty() && producers.isEmpty();
+    }
+
+    @Override
+    public void printText(PrintStream out) {
+        if (isReady()) {
             out.println("Ready for Apache Kafka 3.9: no producer uses transactions of version 2, and no overflow of an"
                     + " epoch is pending.");
-            return true;
+            return;
         }
         out.println("Not ready for Apache Kafka 3.9.");
         obstacles.forEach(out::println);
         if (!producers.isEmpty()) {
             out.println(count(producers.size(), "producer") + " may use transactions of version 2:");
+            new ProducerTable(out).print(producers);
+            out.println();
+            ADVICE.lines().forEach(out::println);
+        }
+    }
+
+    private static final class ProducerTable extends Report {
+        ProducerTable(PrintStream out) {
+            super(out);
+        }
+
+        void print(List<VersionedProducer> producers) {
             table(
                     producers,
                     List.of(
                             new Column<>("TRANSACTIONAL-ID", TransactionVersionsReport::name),
                             new Column<>("IDLE", producer -> Quantities.duration(producer.idleMs())),
-                            new Column<>("REASON", TransactionVersionsReport::reason)));
-            out.println();
-            ADVICE.lines().forEach(out::println);
+                            new Column<>("REASON", producer -> reason(producer).text)));
         }
-        return false;
+    }
+
+    @Override
+    public JsonObject json() {
+        return new JsonObject()
+                .with("ready", isReady())
+                .withEach("obstacles", obstacles, obstacle -> new JsonObject().with("message", obstacle))
+                .withEach("producers", producers, producer -> new JsonObject()
+                        .with("transactionalId", producer.transactionalId())
+                        .with("idleMs", producer.idleMs())
+                        .with("reason", reason(producer).name()));
     }
 
     private static List<String> obstacles(BrokerResponses<DescribeTransactionVersionsResponseData> responses) {
@@ -80,11 +122,11 @@ final class TransactionVersionsReport extends Report {
         all.forEach(response -> response.partitions().forEach(missing::remove));
         if (!missing.isEmpty()) {
             obstacles.add("No coordinator has answered for these partitions of __transaction_state: "
-                    + some(List.copyOf(missing)) + ".");
+                    + Report.some(List.copyOf(missing)) + ".");
         }
         if (!responses.unsupported().isEmpty() && (all.isEmpty() || !missing.isEmpty())) {
             obstacles.add("These brokers cannot tell, because they run Apache Kafka: "
-                    + some(List.copyOf(responses.unsupported())) + ".");
+                    + Report.some(List.copyOf(responses.unsupported())) + ".");
         } else if (all.isEmpty()) {
             obstacles.add("No broker has answered.");
         }
@@ -99,12 +141,12 @@ final class TransactionVersionsReport extends Report {
         return producer.transactionalId() == null ? "(needs Describe)" : LogText.escape(producer.transactionalId());
     }
 
-    private static String reason(VersionedProducer producer) {
+    private static Reason reason(VersionedProducer producer) {
         if (producer.isOverflowing()) {
-            return "an overflow of its epoch is pending";
+            return Reason.EPOCH_OVERFLOW;
         } else if (producer.version() < VERSION_2) {
-            return "it has begun no transaction since the switch";
+            return Reason.NOT_SEEN_SINCE_SWITCH;
         }
-        return producer.isOpen() ? "its open transaction has version 2" : "it was last seen with version 2";
+        return producer.isOpen() ? Reason.OPEN_TRANSACTION : Reason.LAST_SEEN_WITH_VERSION_2;
     }
 }

@@ -7,7 +7,6 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.controller.ReplicaPlacer;
 import io.barnabas.controller.ReplicaPlacer.Candidate;
 import io.barnabas.tools.ToolException;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,13 +23,13 @@ final class AssignmentGenerator {
     private static final String OPERATION = "org.apache.kafka.server.common.AdminOperationException";
 
     private final Admin admin;
-    private final PrintStream out;
+
     private final IntUnaryOperator random;
 
     /** @param random a number from 0 to (argument - 1) */
-    AssignmentGenerator(Admin admin, PrintStream out, IntUnaryOperator random) {
+    AssignmentGenerator(Admin admin, IntUnaryOperator random) {
         this.admin = admin;
-        this.out = out;
+
         this.random = random;
     }
 
@@ -38,7 +37,7 @@ final class AssignmentGenerator {
      * @param topicsFile the text of the file that names topics
      * @param brokerList ids with commas between them
      */
-    void generate(String topicsFile, String brokerList, boolean rackAware)
+    Proposal generate(String topicsFile, String brokerList, boolean rackAware)
             throws ExecutionException, InterruptedException {
         List<Integer> brokers = brokers(brokerList);
         List<String> topics = ReassignmentFile.topics(topicsFile);
@@ -55,8 +54,7 @@ final class AssignmentGenerator {
                     .forEach(
                             (partition, placed) -> proposed.put(new TopicPartition(topic.getKey(), partition), placed));
         }
-        out.println("Current partition replica assignment\n" + ReassignmentFile.format(current) + "\n");
-        out.println("Proposed partition reassignment configuration\n" + ReassignmentFile.format(proposed));
+        return new Proposal(ReassignmentFile.format(current), ReassignmentFile.format(proposed));
     }
 
     private static List<Integer> brokers(String list) {

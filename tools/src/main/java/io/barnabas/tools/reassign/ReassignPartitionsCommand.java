@@ -3,6 +3,7 @@ package io.barnabas.tools.reassign;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.admin.Admin;
+import io.barnabas.tools.Result;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
 import java.io.IOException;
@@ -49,22 +50,30 @@ public final class ReassignPartitionsCommand extends AdminTool {
         options.check(given());
         try (Admin admin = connect(options.bootstrapServer, options.commandConfig, CLIENT_ID)) {
             Reassignment reassignment =
-                    new Reassignment(admin, out, new ReplicaLogDirMoves(admin, out, System::nanoTime));
+                    new Reassignment(admin, messages(), new ReplicaLogDirMoves(admin, messages(), System::nanoTime));
             if (options.generate) {
-                new AssignmentGenerator(admin, out, new Random()::nextInt)
-                        .generate(content(options.topicsFile), options.brokers, !options.ignoreRacks);
+                print(new AssignmentGenerator(admin, new Random()::nextInt)
+                        .generate(content(options.topicsFile), options.brokers, !options.ignoreRacks));
             } else if (options.execute) {
                 Reassignment.Limits limits = new Reassignment.Limits(options.throttle, options.folderThrottle);
                 reassignment.execute(plan(), options.additional, limits, options.timeoutMs);
             } else if (options.verify) {
-                return reassignment.verify(plan(), options.preserveThrottles) ? SUCCESS : FAILURE;
+                return reassignment.verify(plan(), options.preserveThrottles, this::print) ? SUCCESS : FAILURE;
             } else if (options.cancel) {
                 reassignment.cancel(plan(), options.preserveThrottles, options.timeoutMs);
             } else {
-                reassignment.list();
+                print(new MovesUnderWay(reassignment.underWay()));
             }
         }
         return SUCCESS;
+    }
+
+    private void print(Result result) {
+        options.json.print(result, out);
+    }
+
+    private PrintStream messages() {
+        return options.json.messages(out, err);
     }
 
     private ReassignmentFile plan() {
@@ -75,24 +84,24 @@ public final class ReassignPartitionsCommand extends AdminTool {
     @Override
     protected int failed(Exception failure) {
         if (failure instanceof TerseException terse) {
-            out.println(terse.getMessage());
+            messages().println(terse.getMessage());
             hint(cure(terse));
             return FAILURE;
         }
         if (failure instanceof Throttles.MissingBrokersException missing) {
-            out.println("Error: org.apache.kafka.common.errors.TimeoutException: " + missing.getMessage());
+            messages().println("Error: org.apache.kafka.common.errors.TimeoutException: " + missing.getMessage());
             out.flush();
             hint(missing.hint());
             return FAILURE;
         }
         if (failure instanceof ReplicaLogDirMoves.FolderRefusedException refused) {
-            out.println("Error: " + refused.getMessage());
-            out.println(kafkaText(refused.getCause()));
+            messages().println("Error: " + refused.getMessage());
+            messages().println(kafkaText(refused.getCause()));
             out.flush();
             hint(refused.hint());
             return FAILURE;
         }
-        return failed(out, "Error: ", failure);
+        return failed(messages(), "Error: ", failure);
     }
 
     private static String cure(TerseException failure) {

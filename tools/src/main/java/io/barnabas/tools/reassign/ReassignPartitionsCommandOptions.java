@@ -3,8 +3,10 @@ package io.barnabas.tools.reassign;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code kafka-reassign-partitions.sh}. */
@@ -98,6 +100,9 @@ final class ReassignPartitionsCommandOptions {
                     + " start, in ms. Default: ${DEFAULT-VALUE}.")
     long timeoutMs = 10_000;
 
+    @Mixin
+    final JsonOption json = new JsonOption();
+
     /** @throws UsageException when the options do not go together */
     void check(GivenOptions given) {
         if (zooKeeper != null) {
@@ -111,6 +116,7 @@ final class ReassignPartitionsCommandOptions {
         if (bootstrapServer == null) {
             throw new UsageException("Please specify --bootstrap-server");
         }
+        given.exclude("json", "execute", "cancel");
         if (generate) {
             given.require(TOPICS, BROKERS);
         } else if (!list) {

@@ -9,8 +9,12 @@ import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Result;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.ToolException;
+import io.barnabas.tools.reassign.MoveStates.LogDirMove;
+import io.barnabas.tools.reassign.MoveStates.PartitionMove;
+import io.barnabas.tools.reassign.MoveStates.State;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 
 /** Starts, verifies, cancels and lists moves of partitions between brokers. */
 final class Reassignment {
@@ -59,23 +64,8 @@ final class Reassignment {
         }
     }
 
-    private Map<TopicPartition, PartitionReassignment> underWay() throws ExecutionException, InterruptedException {
+    Map<TopicPartition, PartitionReassignment> underWay() throws ExecutionException, InterruptedException {
         return new TreeMap<>(admin.listPartitionReassignments(null).get());
-    }
-
-    void list() throws ExecutionException, InterruptedException {
-        Map<TopicPartition, PartitionReassignment> underWay = underWay();
-        if (underWay.isEmpty()) {
-            out.println("No partition reassignments found.");
-            return;
-        }
-        out.println("Current partition reassignments:");
-        underWay.forEach((partition, move) -> out.println(partition + ": replicas: "
-                + Assignments.joined(move.replicas()) + "."
-                + (move.addingReplicas().isEmpty() ? "" : " adding: " + Assignments.joined(move.addingReplicas()) + ".")
-                + (move.removingReplicas().isEmpty()
-                        ? ""
-                        : " removing: " + Assignments.joined(move.removingReplicas()) + ".")));
     }
 
     void execute(ReassignmentFile file, boolean additional, Limits limits, long timeoutMs)
@@ -196,21 +186,21 @@ final class Reassignment {
         return joined.toString();
     }
 
-    /** Prints the state of each move. Returns false if one has ended somewhere else than the file says. */
-    boolean verify(ReassignmentFile file, boolean preserveThrottles) throws ExecutionException, InterruptedException {
+    /** Reports the state of each move, and then removes the throttles if nothing moves. Returns false if a move has ended somewhere else than the file says. */
+    boolean verify(ReassignmentFile file, boolean preserveThrottles, Consumer<Result> found)
+            throws ExecutionException, InterruptedException {
         MoveStates states = states(file);
-        if (states.hasMissed()) {
+        if (states.state() == State.MISSED) {
             // The brokers learn of the end of a move a moment after the controller, and a script must not fail for
             // that.
             Thread.sleep(SETTLE_MS);
             states = states(file);
         }
-        out.println("Status of partition reassignment:");
-        states.lines().forEach(out::println);
+        found.accept(states);
         if (!states.isMoving() && !preserveThrottles) {
             throttles.clear(file.moves());
         }
-        return !states.hasMissed();
+        return states.state() != State.MISSED;
     }
 
     private MoveStates states(ReassignmentFile file) throws ExecutionException, InterruptedException {
@@ -224,25 +214,19 @@ final class Reassignment {
             }
         }
         Map<String, TopicDescription> descriptions = existing(topics);
-        List<String> lines = new ArrayList<>();
-        boolean missed = false;
-        for (ReassignmentFile.Move move : moves.values()) {
-            TopicPartition partition = move.partition();
-            List<Integer> current = replicas(partition, descriptions.get(partition.topic()));
+        List<PartitionMove> partitions = new ArrayList<>();
+        moves.forEach((partition, move) -> {
             if (underWay.containsKey(partition)) {
-                lines.add("Reassignment of partition " + partition + " is still in progress.");
-            } else if (current.equals(move.replicas())) {
-                lines.add("Reassignment of partition " + partition + " is completed.");
+                partitions.add(new PartitionMove(move, underWay.get(partition).replicas(), State.IN_PROGRESS));
             } else {
-                missed = true;
-                lines.add("There is no active reassignment of partition " + partition + ", but replica set is "
-                        + Assignments.joined(current) + " rather than " + Assignments.joined(move.replicas()) + ".");
+                List<Integer> current = replicas(partition, descriptions.get(partition.topic()));
+                partitions.add(new PartitionMove(
+                        move, current, current.equals(move.replicas()) ? State.COMPLETED : State.MISSED));
             }
-        }
-        MoveStates folders = folderMoves.states(file.folders(), underWay.keySet());
-        // Without such moves, this is an empty line, as in Apache's command.
-        lines.add(String.join("\n", folders.lines()));
-        return new MoveStates(lines, !underWay.isEmpty() || folders.isMoving(), missed || folders.hasMissed());
+        });
+        List<LogDirMove> folders = folderMoves.states(file.folders(), underWay.keySet());
+        boolean copying = folders.stream().anyMatch(move -> move.place().futureReplicaLogDir() != null);
+        return new MoveStates(partitions, folders, !underWay.isEmpty() || copying);
     }
 
     private Map<String, TopicDescription> existing(Set<String> topics) throws ExecutionException, InterruptedException {

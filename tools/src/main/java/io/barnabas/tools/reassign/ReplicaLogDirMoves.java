@@ -10,6 +10,8 @@ import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.CommandFailure;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.ToolException;
+import io.barnabas.tools.reassign.MoveStates.LogDirMove;
+import io.barnabas.tools.reassign.MoveStates.State;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,39 +55,22 @@ final class ReplicaLogDirMoves {
     }
 
     /** @param underWay the partitions that move between brokers, whose new replicas may have no directory yet */
-    MoveStates states(Map<TopicPartitionReplica, String> folders, Set<TopicPartition> underWay)
+    List<LogDirMove> states(Map<TopicPartitionReplica, String> folders, Set<TopicPartition> underWay)
             throws ExecutionException, InterruptedException {
-        boolean moving = false;
-        boolean missed = false;
-        List<String> lines = new ArrayList<>();
-        for (Map.Entry<TopicPartitionReplica, ReplicaLogDirInfo> each :
-                places(folders).entrySet()) {
-            TopicPartitionReplica replica = each.getKey();
-            String future = each.getValue().futureReplicaLogDir();
-            lines.add(state(replica, each.getValue(), folders.get(replica)));
-            moving |= future != null;
-            missed |= !folders.get(replica)
-                            .equals(future != null ? future : each.getValue().currentReplicaLogDir())
-                    && !underWay.contains(new TopicPartition(replica.topic(), replica.partition()));
-        }
-        return new MoveStates(lines, moving, missed);
-    }
-
-    private static String state(TopicPartitionReplica replica, ReplicaLogDirInfo place, String wanted) {
-        String partition = "Partition " + replica.topic() + "-" + replica.partition();
-        if (place.currentReplicaLogDir() == null) {
-            return partition + " cannot be found in any live log directory on broker " + replica.brokerId() + ".";
-        }
-        if (place.futureReplicaLogDir() == null) {
-            return place.currentReplicaLogDir().equals(wanted)
-                    ? "Reassignment of replica " + replica + " completed successfully."
-                    : partition + " on broker " + replica.brokerId() + " is not being moved from log dir "
-                            + place.currentReplicaLogDir() + " to " + wanted + ".";
-        }
-        return place.futureReplicaLogDir().equals(wanted)
-                ? "Reassignment of replica " + replica + " is still in progress."
-                : partition + " on broker " + replica.brokerId() + " is being moved to log dir "
-                        + place.futureReplicaLogDir() + " instead of " + wanted + ".";
+        List<LogDirMove> moves = new ArrayList<>();
+        places(folders).forEach((replica, place) -> {
+            String wanted = folders.get(replica);
+            String future = place.futureReplicaLogDir();
+            State state = State.MISSED;
+            if (future == null && wanted.equals(place.currentReplicaLogDir())) {
+                state = State.COMPLETED;
+            } else if (wanted.equals(future)
+                    || underWay.contains(new TopicPartition(replica.topic(), replica.partition()))) {
+                state = State.IN_PROGRESS;
+            }
+            moves.add(new LogDirMove(replica, place, wanted, state));
+        });
+        return moves;
     }
 
     /** The current directories of the moving replicas. */

@@ -12,7 +12,7 @@ import io.barnabas.clients.admin.TransactionListing;
 import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
-import java.io.PrintStream;
+import io.barnabas.tools.Result;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,10 +29,9 @@ import java.util.concurrent.ExecutionException;
  */
 final class HangingTransactions {
     private static final int MOST_AT_ONCE = 500;
-    private static final long MS_PER_MINUTE = 60_000;
 
     /** An open transaction in a partition. */
-    private record Open(TopicPartition partition, ProducerState producer) {}
+    record Open(TopicPartition partition, ProducerState producer) {}
 
     private final Admin admin;
     /** The broker to ask; null to ask the leaders. */
@@ -53,42 +52,19 @@ final class HangingTransactions {
     }
 
     /**
-     * Finds and prints them.
+     * Finds them.
      *
      * @param topic null for all
      * @param partition null for all of the topic
      */
-    void find(String topic, Integer partition, PrintStream out) throws InterruptedException {
+    Result find(String topic, Integer partition) throws InterruptedException {
         Map<Long, List<Open>> byProducer = new HashMap<>();
         for (Open open : openIn(partitions(topic, partition))) {
             byProducer
                     .computeIfAbsent(open.producer().producerId(), id -> new ArrayList<>())
                     .add(open);
         }
-        TabbedTable table = new TabbedTable(
-                "Topic",
-                "Partition",
-                "ProducerId",
-                "ProducerEpoch",
-                "CoordinatorEpoch",
-                "StartOffset",
-                "LastTimestamp",
-                "Duration(min)");
-        if (!byProducer.isEmpty()) {
-            for (Open open : hanging(byProducer)) {
-                ProducerState producer = open.producer();
-                table.add(
-                        open.partition().topic(),
-                        open.partition().partition(),
-                        producer.producerId(),
-                        producer.producerEpoch(),
-                        producer.coordinatorEpoch(),
-                        producer.currentTransactionStartOffset(),
-                        producer.lastTimestamp(),
-                        (nowMs - producer.lastTimestamp()) / MS_PER_MINUTE);
-            }
-        }
-        table.print(out);
+        return new TransactionResults.Hanging(byProducer.isEmpty() ? List.of() : hanging(byProducer), nowMs);
     }
 
     private List<TopicPartition> partitions(String topic, Integer partition) throws InterruptedException {

@@ -9,6 +9,7 @@ import io.barnabas.clients.admin.AbortTransactionSpec;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.common.AppInfo;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.TerseException;
 import io.barnabas.tools.admin.AdminTool;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -52,6 +54,9 @@ public final class TransactionsCommand extends AdminTool {
             versionHelp = true,
             description = "Print the release of Apache Kafka that this command is compatible with.")
     boolean version;
+
+    @Mixin
+    final JsonOption json = new JsonOption();
 
     TransactionsCommand(PrintStream out, PrintStream err) {
         super(Syntax.ARGPARSE, out, err);
@@ -123,7 +128,7 @@ public final class TransactionsCommand extends AdminTool {
 
         @Override
         void execute(Admin admin) throws InterruptedException {
-            new TransactionQueries(admin, tool.out).list(durationMs);
+            tool.json.print(new TransactionQueries(admin).list(durationMs), tool.out);
         }
     }
 
@@ -144,7 +149,7 @@ public final class TransactionsCommand extends AdminTool {
 
         @Override
         void execute(Admin admin) throws InterruptedException {
-            new TransactionQueries(admin, tool.out).describe(id, System.currentTimeMillis());
+            tool.json.print(new TransactionQueries(admin).describe(id, System.currentTimeMillis()), tool.out);
         }
     }
 
@@ -174,7 +179,8 @@ public final class TransactionsCommand extends AdminTool {
 
         @Override
         void execute(Admin admin) throws InterruptedException {
-            new TransactionQueries(admin, tool.out).describeProducers(new TopicPartition(topic, partition), broker);
+            TopicPartition where = new TopicPartition(topic, partition);
+            tool.json.print(new TransactionQueries(admin).describeProducers(where, broker), tool.out);
         }
     }
 
@@ -220,8 +226,9 @@ public final class TransactionsCommand extends AdminTool {
 
         @Override
         void execute(Admin admin) throws InterruptedException {
-            new HangingTransactions(admin, broker, timeoutMinutes * MS_PER_MINUTE, System.currentTimeMillis())
-                    .find(topic, partition, tool.out);
+            var search =
+                    new HangingTransactions(admin, broker, timeoutMinutes * MS_PER_MINUTE, System.currentTimeMillis());
+            tool.json.print(search.find(topic, partition), tool.out);
         }
     }
 
@@ -261,6 +268,7 @@ public final class TransactionsCommand extends AdminTool {
 
         @Override
         void check() {
+            tool.json.refuse("abort");
             if (startOffset != null) {
                 return;
             }
@@ -277,7 +285,7 @@ public final class TransactionsCommand extends AdminTool {
 
         @Override
         void execute(Admin admin) throws InterruptedException {
-            TransactionQueries queries = new TransactionQueries(admin, tool.out);
+            TransactionQueries queries = new TransactionQueries(admin);
             TopicPartition where = new TopicPartition(topic, partition);
             // A producer without an earlier marker has the coordinator epoch -1. The marker then gets epoch 0.
             queries.abort(

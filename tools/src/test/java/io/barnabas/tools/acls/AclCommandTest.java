@@ -10,13 +10,20 @@ import io.barnabas.acl.Acls;
 import io.barnabas.cli.UsageException;
 import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AclBinding;
+import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.AclPermissionType;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePattern;
 import io.barnabas.common.acl.ResourceType;
+import io.barnabas.common.message.DescribeAclsResponseData;
+import io.barnabas.common.protocol.ApiKeys;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.JsonRun;
+import io.barnabas.tools.ScriptedCluster;
 import io.barnabas.tools.Transcripts;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -96,7 +103,9 @@ class AclCommandTest {
     }
 
     private static List<String> explain(String... words) {
-        return AclExplanation.parse(List.of(words)).lines(ACLS);
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        AclExplanation.parse(List.of(words)).answer(ACLS).printText(new PrintStream(text, true, UTF_8));
+        return text.toString(UTF_8).lines().toList();
     }
 
     @Test
@@ -127,6 +136,48 @@ class AclCommandTest {
                         "There is no ACL for this resource. Brokers with allow.everyone.if.no.acl.found=true allow it.",
                         LAST_LINE),
                 explain("User:alice", "Alter", "cluster"));
+    }
+
+    @Test
+    void shouldListAndExplainAsJson() {
+        String deny =
+                """
+                {"resourceType":"TOPIC","resourceName":"*","patternType":"LITERAL","principal":"User:*","host":"10.0.0.9",
+                 "operation":"ALL","permissionType":"DENY"}
+                """;
+        String allow =
+                """
+                {"resourceType":"TOPIC","resourceName":"ord","patternType":"PREFIXED","principal":"User:bob","host":"*",
+                 "operation":"ALL","permissionType":"ALLOW"}
+                """;
+        JsonRun.assertJson(
+                "{\"acls\":[" + deny + "," + allow + "]}",
+                new AclList(ACLS.matching(AclBindingFilter.ANY), List.of("User:bob", "User:*")));
+        JsonRun.assertJson(
+                """
+                {"principal":"User:bob","operation":"READ","resourceType":"TOPIC","resourceName":"orders","allowed":true,"outcome":"ALLOWED",
+                 "acl":%s,"hostExceptions":[{"host":"10.0.0.9","allowed":false,"outcome":"DENIED","acl":%s}]}
+                """
+                        .formatted(allow, deny),
+                AclExplanation.parse(List.of("bob", "Read", "topic:orders")).answer(ACLS));
+        JsonRun.assertJson(
+                """
+                {"principal":"User:bob","operation":"READ","resourceType":"GROUP","resourceName":"g","allowed":null,"outcome":"NO_ACLS",
+                 "acl":null,"hostExceptions":[]}
+                """,
+                AclExplanation.parse(List.of("bob", "Read", "group:g")).answer(ACLS));
+    }
+
+    @Test
+    void shouldKeepFailuresOutOfTheJson() throws IOException {
+        try (ScriptedCluster cluster = new ScriptedCluster()) {
+            cluster.serve(ApiKeys.DESCRIBE_ACLS, (id, request) -> new DescribeAclsResponseData()
+                    .setErrorCode(Errors.SECURITY_DISABLED.code()));
+            JsonRun run = new JsonRun(
+                    (out, err) -> new AclCommand(InputStream.nullInputStream(), out, err), cluster.bootstrap());
+            assertTrue(run.check("--list", 1, "").startsWith("Error while executing ACL command"));
+            run.checkRefused("--remove --topic orders --force");
+        }
     }
 
     @Test

@@ -41,8 +41,9 @@ class AssignmentGeneratorTest {
                             .setNodeId(1)
                             .setHost("localhost")
                             .setPort(broker.port()));
-            new AssignmentGenerator(admin, new PrintStream(out, true, UTF_8), bound -> 0)
-                    .generate("{\"topics\":[{\"topic\":\"t\"}]}", brokers, rackAware);
+            new AssignmentGenerator(admin, bound -> 0)
+                    .generate("{\"topics\":[{\"topic\":\"t\"}]}", brokers, rackAware)
+                    .printText(new PrintStream(out, true, UTF_8));
         }
         List<String> lines = out.toString(UTF_8).lines().toList();
         return ReassignmentFile.parse(lines.get(lines.size() - 1))

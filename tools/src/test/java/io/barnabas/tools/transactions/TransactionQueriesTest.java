@@ -34,8 +34,9 @@ class TransactionQueriesTest {
                     .setTopics(List.of(topic)));
 
             // When
-            new TransactionQueries(admin, new PrintStream(out, true, UTF_8))
-                    .describeProducers(new TopicPartition("t", 0), 3);
+            new TransactionQueries(admin)
+                    .describeProducers(new TopicPartition("t", 0), 3)
+                    .printText(new PrintStream(out, true, UTF_8));
         }
 
         // Then
