@@ -78,6 +78,9 @@ public final class CelFilter implements FieldFilter {
 
     private final Map<String, Pattern> patterns = new HashMap<>();
     private final Set<String> usedNames = new HashSet<>();
+    /** The variables that the expression uses in another way than by selecting a field with its name. */
+    private final Set<String> usedWhole = new HashSet<>();
+
     private final Cost cost;
     private final CelRuntime.Program program;
     private int computedIndexes;
@@ -109,6 +112,9 @@ public final class CelFilter implements FieldFilter {
                             checked.getExpr().callOrDefault().function())) {
                 throw new ParseException("A filter must be true or false. Add a comparison.", expression.length());
             }
+            nodes(checked).stream()
+                    .filter(node -> node.getKind() == Kind.IDENT && !isSelectedFrom(node))
+                    .forEach(node -> usedWhole.add(node.expr().ident().name()));
             cost = new Cost(nodes(checked));
             program = runtime().createProgram(checked);
         } catch (CelValidationException e) {
@@ -120,6 +126,13 @@ public final class CelFilter implements FieldFilter {
 
     private static List<CelNavigableExpr> nodes(CelAbstractSyntaxTree tree) {
         return CelNavigableAst.fromAst(tree).getRoot().allNodes().toList();
+    }
+
+    private static boolean isSelectedFrom(CelNavigableExpr variable) {
+        CelExpr parent = variable.parent().orElse(variable).expr();
+        return parent.getKind() == Kind.SELECT
+                || (parent.callOrDefault().function().equals("_[_]")
+                        && parent.call().args().get(1).getKind() == Kind.CONSTANT);
     }
 
     /** Refuses what has no limit, collects the names of fields, and compiles a regular expression once for all records. */
@@ -218,7 +231,7 @@ public final class CelFilter implements FieldFilter {
 
     @Override
     public Outcome test(Fields record) {
-        Variables variables = new Variables(record, usedNames);
+        Variables variables = new Variables(record, usedNames, usedWhole);
         cost.reset();
         try {
             if (program.trace(variables, cost) instanceof Boolean matches) {

@@ -42,11 +42,16 @@ final class Variables implements CelVariableResolver {
 
     private final Fields record;
     private final Set<String> usedNames;
+    private final Set<String> usedWhole;
     private final Map<String, Optional<Object>> known = new HashMap<>();
     private Outcome failure;
 
-    /** @param usedNames the names by which the expression can select a field */
-    Variables(Fields record, Set<String> usedNames) {
+    /**
+     * @param usedNames the names by which the expression can select a field
+     * @param usedWhole the variables whose other fields it needs, too
+     */
+    Variables(Fields record, Set<String> usedNames, Set<String> usedWhole) {
+        this.usedWhole = usedWhole;
         this.record = record;
         this.usedNames = usedNames;
     }
@@ -68,8 +73,8 @@ final class Variables implements CelVariableResolver {
 
     private Object read(String name) {
         return switch (name) {
-            case "key" -> content(record.key());
-            case "value" -> content(record.value());
+            case "key" -> content(record.key(), usedWhole.contains(name));
+            case "value" -> content(record.value(), usedWhole.contains(name));
             case "headers" -> headers(record.headers());
             case "partition" -> Long.valueOf(record.partition());
             case "offset" -> Long.valueOf(record.offset());
@@ -88,7 +93,7 @@ final class Variables implements CelVariableResolver {
         return values;
     }
 
-    private Object content(Content content) {
+    private Object content(Content content, boolean isWhole) {
         if (content == null) {
             failure = Outcome.UNDECODABLE;
             return null;
@@ -96,7 +101,9 @@ final class Variables implements CelVariableResolver {
             return content.text() == null ? NullValue.NULL_VALUE : content.text();
         }
         try (JsonParser json = PARSERS.createParser(content.text())) {
-            Object value = json.nextToken() == null ? null : parse(json, content.names());
+            Object value = json.nextToken() == null
+                    ? null
+                    : parse(json, content.names(), isWhole || content.names() != FieldNames.NONE);
             return value != null && json.nextToken() == null ? value : content.text();
         } catch (StreamConstraintsException | NumberFormatException e) {
             failure = Outcome.OVER_LIMIT;
@@ -107,13 +114,18 @@ final class Variables implements CelVariableResolver {
         }
     }
 
-    private Object parse(JsonParser json, FieldNames names) throws IOException {
+    /** @param isWhole false to leave out the members of this object that the expression does not name, which saves time */
+    private Object parse(JsonParser json, FieldNames names, boolean isWhole) throws IOException {
         return switch (json.currentToken()) {
             case START_OBJECT -> {
                 Map<String, Object> members = new LinkedHashMap<>();
                 for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
                     json.nextToken();
-                    members.put(name, parse(json, names.inside(name)));
+                    if (isWhole || usedNames.contains(name)) {
+                        members.put(name, parse(json, names.inside(name), true));
+                    } else {
+                        json.skipChildren();
+                    }
                 }
                 if (names != FieldNames.NONE) {
                     // A field also gets its declared name, but only if the expression asks for it.
@@ -124,7 +136,7 @@ final class Variables implements CelVariableResolver {
             case START_ARRAY -> {
                 List<Object> elements = new ArrayList<>();
                 while (json.nextToken() != JsonToken.END_ARRAY) {
-                    elements.add(parse(json, names));
+                    elements.add(parse(json, names, true));
                 }
                 yield elements;
             }

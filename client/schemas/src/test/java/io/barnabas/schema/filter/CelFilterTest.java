@@ -61,6 +61,8 @@ class CelFilterTest {
             key == "42" && int(key) == 42 && headers["trace-id"] == "abc" && partition == 2 && offset > 6.5; MATCH
             timestamp == timestamp("1970-01-01T00:00:00Z") + duration("24h") && timestamp.getDayOfWeek("UTC") == 5; MATCH
             type(value.amount) == int && type(value.address) == map; MATCH
+            value.paid && size(value) == 11 && value.exists(name, name.startsWith("hu")); MATCH
+            value["paid"] && value["who" + "le"] == 5; MATCH
             value.other > 1 || partition == 2; MATCH
             value.other > 1; MISSING_FIELD
             !(value.other > 1); MISSING_FIELD
