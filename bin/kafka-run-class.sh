@@ -178,6 +178,13 @@ case $class in
   *) role=tool ;;
 esac
 
+# has_console_option NAMES: true if a console command has one of these options. An option may begin with a pasted dash.
+command_words="$* "
+has_console_option() {
+  local option="[^[:alnum:]. ]($1)[ =]"
+  [[ $class = io.barnabas.tools.console.* && $command_words =~ $option ]]
+}
+
 # Apache's Connect and Flink run on their own jars, and one folder of ours. They are installed when they are first needed.
 own_libs=$libs
 case $role:$class in
@@ -230,14 +237,19 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
   collector=-XX:+UseG1GC
   named=' -XX:(\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)|-UseG1)GC '
   [[ $options =~ $named ]] && collector=
+  less_inlining="-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8"
   if [[ $role = tool || $role = sql ]]; then
     # On JDK 17 only G1 maps the heap objects of the class-data archive, which saves a fifth of a command's CPU time. G1 starts
     # its threads on demand. Commands end too soon to gain from a jps entry or from the optimizing compiler. Only the performance
-    # tests and the backup of topics keep that compiler.
+    # tests, the backup of topics and searches keep that compiler.
     # G1 would fill most of the backup's heap with garbage, whereas the serial collector grows the heap only for live objects.
     [[ -n $collector && $class = *.TopicBackupCommand ]] && collector=-XX:+UseSerialGC
     KAFKA_JVM_PERFORMANCE_OPTS="$collector -XX:-UsePerfData"
     case $class in *Performance | *.TopicBackupCommand) ;; *) KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:TieredStopAtLevel=1" ;; esac
+    # Searching or copying a million records takes a third less CPU time with the serial collector and the optimizing compiler.
+    if has_console_option 'text|filter|exact-bytes'; then
+      KAFKA_JVM_PERFORMANCE_OPTS="${collector:+-XX:+UseSerialGC} -XX:-UsePerfData $less_inlining"
+    fi
   else
     # A broker has few long-lived objects (6 MB after 1 GB of traffic), so the serial collector pauses for a millisecond. It needs
     # no threads and no memory of its own. But its pauses grow with the heap. So a large heap gets G1 with Apache's goals, and so
@@ -254,7 +266,7 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
     # The thresholds of the optimizing compiler stay: code that waits for it collects profiles, and runs at half the speed.
     KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:Tier3InvocationThreshold=400 -XX:Tier3MinInvocationThreshold=200 -XX:Tier3CompileThreshold=4000"
     # The optimizing compiler took half of the CPU time of the first minutes. It inlines less, and the speed later is the same.
-    KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8"
+    KAFKA_JVM_PERFORMANCE_OPTS+=" $less_inlining"
     # The first time stamp of the log would load the locale data of CLDR, which takes 50 ms. Java 21 warns of the older data,
     # and plugins of Connect may depend on CLDR.
     [[ $role = connect || $java_major -ge 21 ]] || KAFKA_JVM_PERFORMANCE_OPTS+=" -Djava.locale.providers=COMPAT"
@@ -315,8 +327,11 @@ plugin_of_apache='(kafka\.metrics\.reporters|remote\.log\.storage\.manager\.clas
 plugin_of_apache+='|(List|Windowed)Deserializer|deserializer\.encoding'
 
 find_jars $role
-# The console tools need the libraries for schemas with Confluent's formatter or reader.
-case "$role $*" in tool\ *io.confluent.kafka.formatter.*) add_jars "$libs/schemas" ;; esac
+# The console tools need the libraries for schemas with Confluent's formatter or reader, and for a search.
+if [[ $role = tool && $* = *io.confluent.kafka.formatter.* ]] ||
+  has_console_option 'since|last|until|until-end|key|text|filter|json|exact-bytes|key-format|value-format'; then
+  add_jars "$libs/schemas"
+fi
 
 # The class of an application may come with another release of Apache's jars, so only our own classes get the component.
 plugin_jars=()

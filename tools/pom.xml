@@ -29,10 +29,16 @@
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-broker</artifactId>
     </dependency>
-    <!-- The Avro tools have it on their class path, in libs/schemas. Other commands never load it. -->
+    <!-- The Avro tools and searches have it on their class path, in libs/schemas. Other commands never load it. -->
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>barnabas-schemas</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- The filters of searches. It is in libs/schemas, too. -->
+    <dependency>
+      <groupId>dev.cel</groupId>
+      <artifactId>cel</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

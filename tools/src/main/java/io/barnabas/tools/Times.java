@@ -1,6 +1,7 @@
 package io.barnabas.tools;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Locale;
@@ -47,6 +48,28 @@ public final class Times {
             return Optional.of(Long.parseLong(text));
         } catch (NumberFormatException e) {
             return utcUnlessZoned(text);
+        }
+    }
+
+    /**
+     * Returns the time that is an age before now, such as {@code 2h} or {@code PT2H}, and otherwise {@link #numberOrTime}. A number
+     * needs 12 digits, because a shorter one is more likely an age without its unit, or seconds, than a time before 1973.
+     */
+    public static Optional<Long> ageOrTime(String text, long nowMs) {
+        if (text.matches("[-+]\\d+|\\d{1,11}")) {
+            return text.equals("0") ? Optional.of(0L) : Optional.empty();
+        }
+        return durationMs(text).map(ageMs -> Math.max(0, nowMs - ageMs)).or(() -> numberOrTime(text));
+    }
+
+    /** Returns a duration in ms: a number with one of the units s, m, h and d, or ISO 8601 such as {@code P1DT2H}. */
+    public static Optional<Long> durationMs(String text) {
+        try {
+            Duration duration =
+                    Duration.parse(text.matches("\\d{1,9}[smhd]") ? (text.endsWith("d") ? "P" : "PT") + text : text);
+            return duration.isNegative() ? Optional.empty() : Optional.of(duration.toMillis());
+        } catch (DateTimeException | ArithmeticException e) {
+            return Optional.empty();
         }
     }
 

@@ -58,6 +58,13 @@ class TimesTest {
         assertEquals(Optional.empty(), Times.numberOrTime(text));
     }
 
+    @ParameterizedTest
+    @CsvSource({"90s, 999910000", "2h, 992800000", "P1DT1M, 913540000", "99d, 0", "0, 0", "2,", "-2h,", "-PT2H,", "2y,"
+    })
+    void shouldCountAnAgeBackFromNow(String text, Long expectedMs) {
+        assertEquals(Optional.ofNullable(expectedMs), Times.ageOrTime(text, 1_000_000_000));
+    }
+
     @Test
     void shouldKeepANumber() {
         assertEquals(Optional.of(-2L), Times.numberOrTime("-2"));

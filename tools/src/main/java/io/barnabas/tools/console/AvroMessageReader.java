@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 
 /** Encodes lines of JSON with Avro schemas, and registers these with the first record. */
 final class AvroMessageReader implements MessageReader {
-    private static final String URL = "schema.registry.url";
+    static final String URL = "schema.registry.url";
     private static final String DEFAULT_URL = "http://localhost:8081";
     private static final String WAIT_MS = "schema.registry.wait.ms";
     /** Less than the default of max.poll.interval.ms, so that a waiting consumer stays in its group. */

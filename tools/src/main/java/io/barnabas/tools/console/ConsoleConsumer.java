@@ -3,9 +3,9 @@ package io.barnabas.tools.console;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.consumer.Consumer;
 import io.barnabas.clients.consumer.ConsumerRecord;
-import io.barnabas.clients.consumer.ConsumerRecords;
 import io.barnabas.clients.serialization.Deserializers;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.search.Schemas;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 @UsesCluster(changedBy = "--group")
 @Command(
         name = "kafka-console-consumer.sh",
-        description = "Prints the records of a topic on standard output, one per line.",
+        description = "Prints the records of a topic on standard output, one per line. It can also search a topic.",
         footer = {
             "# Print the oldest record. Without --max-messages, print all and wait for more",
             "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning"
@@ -32,6 +32,11 @@ import picocli.CommandLine.Mixin;
             "# Print the first record of one partition, with its key",
             "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --partition 0"
                     + " --offset earliest --property print.key=true --max-messages 1",
+            "# Find a record by a text in it. --key finds an exact key",
+            "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --until-end --text 'order 7' --json",
+            "# Find the large orders of the last two hours",
+            "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --since 2h --until-end"
+                    + " --filter 'value.amount > 100' --json",
             "# Print an Avro record as JSON",
             "kafka-avro-console-consumer.sh --bootstrap-server localhost:9092 --topic users"
                     + " --from-beginning --max-messages 1"
@@ -41,6 +46,8 @@ public final class ConsoleConsumer extends ConsoleReader {
     final ConsoleConsumerOptions options = new ConsoleConsumerOptions();
 
     private Consumer<byte[], byte[]> consumer;
+    /** Null unless the command is a search. */
+    private Search search;
 
     /**
      * @param records where records go, as bytes
@@ -56,23 +63,68 @@ public final class ConsoleConsumer extends ConsoleReader {
     @Override
     public Integer call() throws IOException {
         options.check();
+        if (options.search.check(given())) {
+            return search();
+        }
         return consume(
-                new Task(
-                        options.topic,
-                        options.partition,
-                        options.maxMessages,
-                        options.timeoutMs,
-                        options.skipOnError,
-                        options.systestEvents),
-                options.consumerSettings(err),
+                task(options.topic),
+                options.consumerSettings(false, err),
                 formatter(options.format, options.properties));
+    }
+
+    private Task task(String topic) {
+        return new Task(
+                topic,
+                options.partition,
+                options.maxMessages,
+                options.timeoutMs,
+                options.skipOnError,
+                options.systestEvents);
+    }
+
+    private int search() throws IOException {
+        SearchOptions wanted = options.search;
+        Map<String, String> format = options.format.settings(options.properties);
+        boolean isAvroScript = MessageFormatters.AVRO.equals(options.format.formatter);
+        if (!isAvroScript) {
+            given().exclude("formatter", "json", "exact-bytes");
+        }
+        SearchProgress progress = new SearchProgress(err);
+        RecordDecoding decoding = new RecordDecoding(
+                wanted,
+                isAvroScript || format.containsKey(AvroMessageReader.URL)
+                        ? new RegistrySchemas(format, text -> {
+                            progress.erase();
+                            notice(text);
+                        })
+                        : Schemas.NONE);
+        search = new Search(wanted, new RecordSelection(wanted, decoding), progress, this);
+        MessageFormatter formatter = formatter(options.format, options.properties);
+        Map<String, String> settings = options.consumerSettings(true, err);
+        if (wanted.testsContent()
+                && !wanted.hasEnd()
+                && wanted.since == null
+                && wanted.last == null
+                && options.offset == null
+                && !options.fromBeginning) {
+            hint("this waits for new records. Add --until-end to search those that the topic has.");
+        }
+        int exitCode = consume(
+                task(null),
+                settings,
+                wanted.json || wanted.exactBytes
+                        ? decoding.lines(wanted.exactBytes, options.topic == null)
+                        : formatter);
+        return exitCode == SUCCESS && search.hasGaps() ? PROBLEMS : exitCode;
     }
 
     @Override
     void connect(Map<String, String> settings) {
         Pattern include = options.pattern() == null ? null : Pattern.compile(options.pattern());
         consumer = new Consumer<>(settings, Deserializers.byteArray(), Deserializers.byteArray());
-        if (options.partition != null) {
+        if (search != null) {
+            search.connect(consumer, options, settings);
+        } else if (options.partition != null) {
             begin(new TopicPartition(options.topic, options.partition), options.startOffset());
         } else if (include != null) {
             consumer.subscribe(include);
@@ -93,8 +145,13 @@ public final class ConsoleConsumer extends ConsoleReader {
     }
 
     @Override
-    ConsumerRecords<byte[], byte[]> poll(Duration wait, int wanted) {
-        return consumer.poll(wait);
+    Iterable<ConsumerRecord<byte[], byte[]>> poll(Duration wait, int wanted) {
+        return search == null ? consumer.poll(wait) : search.poll(wait, wanted);
+    }
+
+    @Override
+    boolean isFinished() {
+        return search != null && search.isFinished();
     }
 
     @Override
@@ -110,6 +167,9 @@ public final class ConsoleConsumer extends ConsoleReader {
     /** Seeks back to the records that were fetched but not printed, so that the group does not commit them. Then closes the consumer. */
     @Override
     boolean disconnect(List<ConsumerRecord<byte[], byte[]>> notWritten) {
+        if (search != null) {
+            search.report();
+        }
         Map<TopicPartition, Long> offsets = new HashMap<>();
         notWritten.forEach(
                 record -> offsets.putIfAbsent(new TopicPartition(record.topic(), record.partition()), record.offset()));

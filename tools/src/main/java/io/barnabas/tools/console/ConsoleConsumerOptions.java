@@ -95,8 +95,12 @@ final class ConsoleConsumerOptions {
             names = "--isolation-level",
             completionCandidates = IsolationLevels.class,
             paramLabel = "LEVEL",
-            description = "read_committed hides open and aborted transactions. Default: read_uncommitted.")
+            description =
+                    "read_committed hides open and aborted transactions. Default: read_uncommitted, but read_committed in a search.")
     String isolationLevel;
+
+    @Mixin
+    final SearchOptions search = new SearchOptions();
 
     @Heading("Format of the output")
     @Option(
@@ -153,10 +157,10 @@ final class ConsoleConsumerOptions {
      *
      * @throws UsageException if the settings contradict the options
      */
-    Map<String, String> consumerSettings(PrintStream err) throws IOException {
+    Map<String, String> consumerSettings(boolean isSearch, PrintStream err) throws IOException {
         Map<String, String> settings = consumerConfig == null ? new HashMap<>() : Tool.propertiesFrom(consumerConfig);
         Map<String, String> extra = KeyValues.parse(consumerProperties);
-        String groupId = groupId(settings, extra);
+        String groupId = isSearch ? null : groupId(settings, extra);
         settings.putAll(extra);
         String reset = settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET, fromBeginning ? "earliest" : "latest");
         if (fromBeginning && reset != null && !reset.equals("earliest")) {
@@ -169,14 +173,34 @@ final class ConsoleConsumerOptions {
         if (isolationLevel != null) {
             settings.put(ConsumerConfig.ISOLATION_LEVEL, isolationLevel);
         }
-        if (groupId == null) {
+        if (isSearch) {
+            fromBeginning |= "earliest".equals(reset);
+            suitSearch(settings);
+        } else if (groupId == null) {
             // A group with a random name is never used again.
-            groupId = "console-consumer-" + ThreadLocalRandom.current().nextInt(100_000);
+            settings.put(
+                    ConsumerConfig.GROUP_ID,
+                    "console-consumer-" + ThreadLocalRandom.current().nextInt(100_000));
             settings.putIfAbsent(ConsumerConfig.ENABLE_AUTO_COMMIT, "false");
+        } else {
+            settings.put(ConsumerConfig.GROUP_ID, groupId);
         }
-        settings.put(ConsumerConfig.GROUP_ID, groupId);
         Tool.suitCommand(settings);
         return settings;
+    }
+
+    private void suitSearch(Map<String, String> settings) {
+        settings.remove(ConsumerConfig.GROUP_ID);
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT, "false");
+        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS, "false");
+        settings.put(ConsumerConfig.AUTO_OFFSET_RESET, "none");
+        settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL, "read_committed");
+        // A fetch that waits at the end of a partition holds up the next range.
+        settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS, "100");
+        // A search fails after this time without an answer, and a healthy cluster may need a few seconds.
+        settings.putIfAbsent(
+                ConsumerConfig.DEFAULT_API_TIMEOUT_MS,
+                Long.toString(timeoutMs < 0 ? 60_000 : Math.min(Math.max(timeoutMs, 5000), Integer.MAX_VALUE)));
     }
 
     /** The group to read in, or null when none is given. */

@@ -14,6 +14,7 @@ import io.barnabas.tools.Hints;
 import io.barnabas.tools.KeyValues;
 import io.barnabas.tools.SendFailures;
 import io.barnabas.tools.ShownFailure;
+import io.barnabas.tools.TerseException;
 import io.barnabas.tools.Tool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,9 @@ import picocli.CommandLine.Mixin;
             "# Write a record with a key",
             "echo alice:hello | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic"
                     + " greetings --property parse.key=true --property key.separator=:",
+            "# Copy the records of a topic to another one, which needs as many partitions",
+            "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic greetings --until-end --exact-bytes"
+                    + " | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic greetings-copy --exact-bytes",
             "# Write JSON as Avro, and register its schema",
             "echo '{\"name\":\"alice\"}' | kafka-avro-console-producer.sh --bootstrap-server"
                     + " localhost:9092 --topic users --property"
@@ -109,7 +113,11 @@ public final class ConsoleProducer extends Tool {
         }
         try {
             MisspeltTopic.report(options.topic, null, producerSettings, this::hint);
-            sendAll(reader, producer);
+            if (options.exactBytes) {
+                copy(lines, producer);
+            } else {
+                sendAll(reader, producer);
+            }
         } catch (IllegalStateException e) {
             // After Ctrl-C, the hook closes the producer while there may be more input.
             if (!exiting) {
@@ -124,7 +132,9 @@ public final class ConsoleProducer extends Tool {
     @Override
     protected int failed(Exception failure) {
         Throwable cause = unwrap(failure);
-        if (!(cause instanceof BootstrapException)) {
+        if (cause instanceof TerseException) {
+            err.println(cause.getMessage());
+        } else if (!(cause instanceof BootstrapException)) {
             err.println(kafkaText(cause));
         }
         hint(cause);
@@ -143,6 +153,15 @@ public final class ConsoleProducer extends Tool {
                 },
                 "no-broker");
         ending.start();
+    }
+
+    private void copy(MessageReader lines, Producer<byte[], byte[]> producer)
+            throws IOException, ExecutionException, InterruptedException {
+        KeptPartitions kept = new KeptPartitions(producer, options.topic);
+        sendAll(
+                new ExactBytesReader(lines, options.repartition ? (original, key) -> null : kept, err::println),
+                producer);
+        hint(kept.advice());
     }
 
     private void sendAll(MessageReader reader, Producer<byte[], byte[]> producer)

@@ -53,6 +53,18 @@ final class ConsoleProducerOptions {
 
     @Heading("Format of the input")
     @Option(
+            names = "--exact-bytes",
+            description = "Read the lines of kafka-console-consumer.sh --exact-bytes, or of the web console's download."
+                    + " Each record keeps its key, value, headers, timestamp and partition.")
+    boolean exactBytes;
+
+    @Option(
+            names = "--repartition",
+            description = "With --exact-bytes: choose partitions by key. Use it if the topic has another number of"
+                    + " partitions than the original one.")
+    boolean repartition;
+
+    @Option(
             names = "--property",
             paramLabel = "KEY=VALUE",
             description = {
@@ -94,7 +106,7 @@ final class ConsoleProducerOptions {
             names = "--message-send-max-retries",
             paramLabel = "N",
             description =
-                    "Further attempts after a failed one. Default: 3. Unless it is 0, the producer also waits for a new leader.")
+                    "Further attempts after a failed one. Default: 3, or no limit with --exact-bytes. Unless it is 0, the producer also waits for a new leader.")
     Integer retries;
 
     @Option(
@@ -106,7 +118,7 @@ final class ConsoleProducerOptions {
     @Option(
             names = "--request-timeout-ms",
             paramLabel = "MS",
-            description = "The wait for the answer to a request. Default: 1500.")
+            description = "The wait for the answer to a request. Default: 1500, or 30000 with --exact-bytes.")
     Integer requestTimeoutMs;
 
     @Option(
@@ -183,6 +195,10 @@ final class ConsoleProducerOptions {
             throw new UsageException("Missing required option(s) [bootstrap-server]");
         }
         given.require("topic");
+        given.exclude("exact-bytes", "property", "reader-config", "line-reader");
+        if (repartition && !exactBytes) {
+            throw new UsageException("--repartition needs --exact-bytes.");
+        }
         String servers = bootstrap.servers(err);
         for (String server : servers.split(",")) {
             if (!server.matches(".+:\\d+")) {
@@ -215,6 +231,12 @@ final class ConsoleProducerOptions {
         settings.putAll(KeyValues.parse(producerProperties));
         settings.put(ClientConfigs.BOOTSTRAP_SERVERS, servers);
         settings.putIfAbsent(ClientConfigs.CLIENT_ID, "console-producer");
+        if (exactBytes) {
+            // A copy must outlast a busy broker, and only the topic should limit the size of a record.
+            settings.putIfAbsent(ClientConfigs.REQUEST_TIMEOUT_MS, "30000");
+            settings.putIfAbsent(ProducerConfig.RETRIES, Integer.toString(Integer.MAX_VALUE));
+            settings.putIfAbsent(ProducerConfig.MAX_REQUEST_SIZE, "33554432");
+        }
         merge(settings, ProducerConfig.COMPRESSION_TYPE, compression, "none");
         merge(settings, ProducerConfig.LINGER_MS, lingerMs, "1000");
         merge(settings, ProducerConfig.ACKS, acks, "-1");

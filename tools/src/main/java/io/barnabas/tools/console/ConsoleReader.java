@@ -6,12 +6,12 @@ import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.consumer.ConsumerConfig;
 import io.barnabas.clients.consumer.ConsumerRecord;
-import io.barnabas.clients.consumer.ConsumerRecords;
 import io.barnabas.clients.consumer.WakeupException;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.tools.KeyValues;
 import io.barnabas.tools.RecordOutput;
 import io.barnabas.tools.ShownFailure;
+import io.barnabas.tools.TerseException;
 import io.barnabas.tools.Tool;
 import io.barnabas.tools.ToolException;
 import java.io.IOException;
@@ -42,7 +42,7 @@ abstract class ConsoleReader extends Tool {
     /**
      * The options that both commands have.
      *
-     * @param topic null if a pattern selects the topics
+     * @param topic null if a pattern selects the topics, or if the command itself checks that the topic exists
      * @param partition null for all
      * @param maxMessages -1 for no limit
      * @param timeoutMs the longest time without a record, negative for no limit
@@ -87,7 +87,12 @@ abstract class ConsoleReader extends Tool {
      *
      * @param wanted the number of records that may still be printed
      */
-    abstract ConsumerRecords<byte[], byte[]> poll(Duration wait, int wanted);
+    abstract Iterable<ConsumerRecord<byte[], byte[]>> poll(Duration wait, int wanted);
+
+    /** Whether no further poll would return a record. */
+    boolean isFinished() {
+        return false;
+    }
 
     /** Called when a record is in the output's buffer, or was skipped because it cannot be formatted. */
     void onProcessed(ConsumerRecord<byte[], byte[]> record, boolean skipped) {}
@@ -136,7 +141,7 @@ abstract class ConsoleReader extends Tool {
     }
 
     /** Prints the formatter's notice that a wait begins or ends. It writes the earlier records first. */
-    private void notice(String text) {
+    final void notice(String text) {
         waiting = Thread.currentThread();
         flush();
         err.println(text);
@@ -254,6 +259,9 @@ abstract class ConsoleReader extends Tool {
             if (polls) {
                 try {
                     if (!receive(timeoutMs, (int) Math.min(limit - messages, Integer.MAX_VALUE))) {
+                        if (isFinished()) {
+                            return SUCCESS;
+                        }
                         log.error(logger, TERMINATING, ShownFailure.named(TIMEOUT));
                         if (timeoutMs >= CONNECT_MS && !hasReachedCluster()) {
                             hint(
@@ -264,6 +272,10 @@ abstract class ConsoleReader extends Tool {
                 } catch (WakeupException e) {
                     return SUCCESS;
                 } catch (BootstrapException e) {
+                    hint(e);
+                    return FAILURE;
+                } catch (TerseException e) {
+                    err.println(e.getMessage());
                     hint(e);
                     return FAILURE;
                 } catch (RuntimeException e) {
@@ -316,7 +328,7 @@ abstract class ConsoleReader extends Tool {
         do {
             poll(Duration.ofMillis(Math.min(leftMs, LONGEST_WAIT_MS)), wanted).forEach(received::add);
             leftMs = timeoutMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs);
-        } while (received.isEmpty() && leftMs > 0);
+        } while (received.isEmpty() && leftMs > 0 && !isFinished());
         return !received.isEmpty();
     }
 }

@@ -24,7 +24,7 @@ public final class MessageFormatters {
             "kafka.coordinator.transaction.TransactionLog$TransactionLogMessageFormatter";
 
     /** The name in documents and scripts for Confluent's tool. */
-    private static final String AVRO = "io.confluent.kafka.formatter.AvroMessageFormatter";
+    static final String AVRO = "io.confluent.kafka.formatter.AvroMessageFormatter";
 
     private MessageFormatters() {}
 

@@ -27,7 +27,8 @@ public final class RecordJson implements BiFunction<String, byte[], String>, Fie
         this(new SchemaRegistryClient(settings)::byId, settings);
     }
 
-    RecordJson(BiFunction<SchemaId, String, SchemaText> schemas, Map<String, String> settings) {
+    /** @param schemas finds a schema by its id and subject */
+    public RecordJson(BiFunction<SchemaId, String, SchemaText> schemas, Map<String, String> settings) {
         text = new RecordText(schemas, settings, input -> input.limit(MAX_CHARS, MAX_MS));
     }
 

@@ -373,6 +373,10 @@ class SharedClusterIT {
                 LIMIT,
                 () -> records.read("payments").size() >= 30);
         records.assertServed("payments");
+        RunningProcess search = cluster.command(
+                "kafka-console-consumer.sh", "--topic payments --last 40 --until-end --filter offset>=0 --json");
+        expect(0, search, "Processed a total of 30 messages");
+        assertTrue(search.out().stream().allMatch(line -> line.contains("\"key\":\"committed\"")), search::transcript);
     }
 
     @Test
