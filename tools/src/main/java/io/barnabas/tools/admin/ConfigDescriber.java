@@ -66,8 +66,7 @@ final class ConfigDescriber {
             try {
                 found.accept(new EntityConfigs(type, each, all, entries(type, each, all)));
             } catch (ExecutionException | RuntimeException e) {
-                // Apache's command prints the heading before it asks, which also tells the user which entity has
-                // failed.
+                // Apache's command prints the heading before it asks. It also names the entity that has failed.
                 messages.println(EntityConfigs.heading(type, each, all));
                 throw e;
             }

@@ -161,8 +161,7 @@ public final class ConsumerGroupCommand extends GroupTool {
         try {
             resetter.reset(groups, result.groups()::add);
         } catch (RuntimeException e) {
-            // A script must learn which groups have been moved already. Apache's command prints no table after a
-            // failure.
+            // A script must learn which groups have moved already. Apache's text has no table after a failure.
             if (options.json.isOn() && !result.groups().isEmpty()) {
                 options.json.print(result, out);
             }

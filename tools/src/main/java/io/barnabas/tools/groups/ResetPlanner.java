@@ -50,7 +50,10 @@ final class ResetPlanner {
         this.hints = hints;
     }
 
-    /** The new offsets, sorted by partition. A group fails if the file does not name it, or if --all-topics cannot reset it because it does not exist. */
+    /**
+     * The new offsets, sorted by partition. A group fails if the file does not name it, or if {@code --all-topics --execute} finds no
+     * such group.
+     */
     ResetResult.Group plan(String group, boolean exists) throws InterruptedException {
         failed = false;
         if (!exists && scope.allTopics && options.fromFile == null) {

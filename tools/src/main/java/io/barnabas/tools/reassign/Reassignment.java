@@ -186,7 +186,10 @@ final class Reassignment {
         return joined.toString();
     }
 
-    /** Reports the state of each move, and then removes the throttles if nothing moves. Returns false if a move has ended somewhere else than the file says. */
+    /**
+     * Reports the state of each move, and then removes the throttles if nothing moves. Returns false if a move has ended somewhere else
+     * than the file says.
+     */
     boolean verify(ReassignmentFile file, boolean preserveThrottles, Consumer<Result> found)
             throws ExecutionException, InterruptedException {
         MoveStates states = states(file);

@@ -158,10 +158,14 @@ final class TopicCommandOptions {
     }
 
     private String balanceHint() {
+        // Here --topic is a regular expression or a list, for which the balancer has an option of its own.
+        String topics = topic.matches("[\\w.-]+")
+                ? " --topic " + topic
+                : " --include " + ShellWord.quote(topic.replace(',', '|'));
         return "kafka-balance.sh --bootstrap-server "
                 + ShellWord.quote(bootstrap.givenServers().orElse("HOST:PORT"))
                 + (commandConfig == null ? "" : " --command-config " + ShellWord.quote(commandConfig))
-                + " --replication-factor " + replicationFactor + " --topic " + ShellWord.quote(topic)
+                + " --replication-factor " + replicationFactor + topics
                 + " shows a plan for this change. Add --execute to carry it out.";
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The topic audit needs two replicas in sync, and has one. Broker 3 is being added to orders-1. */
 @Timeout(60)
@@ -103,12 +103,14 @@ class TopicJsonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " --partitions 4"})
-    void shouldPointToTheBalancerForAnotherReplicationFactor(String more) {
-        String errors = run.check("--alter --topic ord.* --replication-factor 3" + more, 1, "");
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {"orders, --topic orders", "ord.* --partitions 4, --include 'ord.*'"})
+    void shouldPointToTheBalancerForAnotherReplicationFactor(String given, String suggested) {
+        String errors = run.check("--alter --replication-factor 3 --topic " + given, 1, "");
         assertTrue(
                 errors.contains("Hint: kafka-balance.sh --bootstrap-server " + cluster.bootstrap()
-                        + " --replication-factor 3 --topic 'ord.*' shows"),
+                        + " --replication-factor 3 " + suggested + " shows"),
                 errors);
     }
 }
