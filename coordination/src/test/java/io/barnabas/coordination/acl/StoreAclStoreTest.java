@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** The ACLs that Apache's brokers write must not count as unreadable. */
 class StoreAclStoreTest {
     private static final int LONG_TIMEOUT_MS = 30_000;
     private static final ResourcePattern ORDERS = ResourcePattern.literal(ResourceType.TOPIC, "orders");

@@ -20,7 +20,18 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-/** One simulation run. The seed determines the cluster size, the topics, the clients and the faults. */
+/**
+ * One simulation run. The seed determines the cluster size, the topics, the clients and the faults. Its last three digits select the subject,
+ * as the constants say, and its remainders select the clients:
+ *
+ * <ul>
+ *   <li>Odd seeds have idempotent producers and a classic group. Those with the remainder 3 of 4 add consumers of KIP-848.
+ *   <li>Even seeds have transactions, exactly-once processors and a {@code read_committed} reader. Multiples of 4 add a share group.
+ *   <li>With the remainders 4 and 6 of 16, all transactions use version 2. With 12 and 14, old and new clients take turns with each
+ *       transactional id, while {@code transaction.version} changes. Both kinds get {@link LateCopies}, and below the seeds with tiered
+ *       storage their producer epochs start near the maximum, so that they overflow.
+ * </ul>
+ */
 public final class Scenario {
     static final int FIRST_CLIENT_NODE = 10;
     private static final long START_LIMIT_MS = 60_000;

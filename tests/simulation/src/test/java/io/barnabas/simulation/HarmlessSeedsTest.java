@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs clusters under delays that Apache Kafka sits out. -Dsimulation.seeds scales the number of runs. */
+/**
+ * Runs clusters under delays that Apache Kafka sits out. -Dsimulation.seeds scales the number of runs.
+ * A frozen volume or a slow fsync must not count as a hanging log directory.
+ */
 @Tag("slow")
 class HarmlessSeedsTest {
     private static final long BASIC_SEEDS = 3;

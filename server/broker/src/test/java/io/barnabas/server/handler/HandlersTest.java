@@ -47,7 +47,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the other handlers with requests that Apache's current clients do not send. */
+/**
+ * Tests the other handlers with requests that Apache's current clients do not send.
+ * Only a coordinator's topic may be refused new partitions.
+ */
 class HandlersTest {
     private TestBroker broker;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();

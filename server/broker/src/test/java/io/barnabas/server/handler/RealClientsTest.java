@@ -47,7 +47,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache Kafka's own clients against real sockets, handlers and logs; only ZooKeeper is a fake. */
+/**
+ * Apache Kafka's own clients against real sockets, handlers and logs; only ZooKeeper is a fake.
+ * They also show that the rule that records are numbered 0, 1, 2 rejects no real batch.
+ */
 @Timeout(60)
 @Tag("slow")
 class RealClientsTest {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/** A busy coordinator must stay within the limit of its queue. */
 @Timeout(30)
 class PartitionOwnerTest {
     private final AtomicLong clock = new AtomicLong();

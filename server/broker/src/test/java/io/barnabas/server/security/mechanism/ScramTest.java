@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/** The messages of Apache's client and librdkafka must stay within the limit on their length. */
 class ScramTest {
     private static final String USER = "a=b,c";
     private static final byte[] SALT = "salt".getBytes(UTF_8);
