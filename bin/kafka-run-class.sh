@@ -332,6 +332,7 @@ if [[ $role = tool && $* = *io.confluent.kafka.formatter.* ]] ||
   has_console_option 'since|last|until|until-end|key|text|filter|json|exact-bytes|key-format|value-format'; then
   add_jars "$libs/schemas"
 fi
+[[ $class != *.ResourcesCommand ]] || add_jars "$libs/yaml"
 
 # The class of an application may come with another release of Apache's jars, so only our own classes get the component.
 plugin_jars=()

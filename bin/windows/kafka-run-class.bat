@@ -85,6 +85,7 @@ set "class_path=%class_path%;%libs%\adapters\*;%plugins%\*"
 :without_plugins
 rem The console consumer filters and decodes records with these libraries.
 if "%~1"=="io.barnabas.tools.console.ConsoleConsumer" set "class_path=%class_path%;%libs%\schemas\*"
+if "%~1"=="io.barnabas.tools.resources.ResourcesCommand" set "class_path=%class_path%;%libs%\yaml\*"
 rem The AWS SDK for tiered storage in S3, if it is installed.
 if exist "%base_dir%\components\s3\libs\pom.xml" set "class_path=%class_path%;%libs%\tier\*;%base_dir%\components\s3\libs\*"
 if not %other_jars%==0 set "class_path=%class_path%;%libs%\*"

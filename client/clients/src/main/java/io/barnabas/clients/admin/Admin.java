@@ -12,6 +12,7 @@ import io.barnabas.common.TopicPartition;
 import io.barnabas.common.Uuid;
 import io.barnabas.common.acl.AclBinding;
 import io.barnabas.common.acl.AclBindingFilter;
+import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.concurrent.Backoff;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
@@ -19,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -195,6 +197,11 @@ public final class Admin implements AutoCloseable {
     /** Describes the cluster: its id, controller and brokers. */
     public CompletableFuture<ClusterDescription> describeCluster(CallOptions options) {
         return descriptions.describeCluster(options.timeoutMs());
+    }
+
+    /** The operations on the cluster resource that this client may perform (KIP-430). None if it may not describe the cluster. */
+    public CompletableFuture<Set<AclOperation>> describeClusterOperations() {
+        return descriptions.describeClusterOperations();
     }
 
     /** Reassignments under way among the given partitions; null for all. */

@@ -7,6 +7,7 @@ import io.barnabas.clients.VersionRange;
 import io.barnabas.clients.admin.AdminCall.RequestSpec;
 import io.barnabas.common.Node;
 import io.barnabas.common.Uuid;
+import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.message.DescribeClusterRequestData;
 import io.barnabas.common.message.DescribeClusterResponseData;
 import io.barnabas.common.message.MetadataRequestData;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -189,11 +191,31 @@ final class DescribeCalls {
         return future;
     }
 
-    private static ClusterDescription cluster(DescribeClusterResponseData response) {
+    CompletableFuture<Set<AclOperation>> describeClusterOperations() {
+        CompletableFuture<Set<AclOperation>> future = new CompletableFuture<>();
+        submit.accept(new AdminCall(
+                "describeClusterOperations",
+                Target.ANY,
+                new RequestSpec(
+                        ApiKeys.DESCRIBE_CLUSTER,
+                        version -> new DescribeClusterRequestData().setIncludeClusterAuthorizedOperations(true),
+                        DescribeClusterResponseData::new),
+                response -> future.complete(AclOperation.ofBits(
+                        throwIfError((DescribeClusterResponseData) response).clusterAuthorizedOperations())),
+                future::completeExceptionally));
+        return future;
+    }
+
+    private static DescribeClusterResponseData throwIfError(DescribeClusterResponseData response) {
         Errors error = Errors.forCode(response.errorCode());
         if (error != Errors.NONE) {
             throw error.exception(response.errorMessage());
         }
+        return response;
+    }
+
+    private static ClusterDescription cluster(DescribeClusterResponseData response) {
+        throwIfError(response);
         Map<Integer, Node> nodes = new HashMap<>();
         for (DescribeClusterResponseData.DescribeClusterBroker broker : response.brokers()) {
             nodes.put(broker.brokerId(), new Node(broker.brokerId(), broker.host(), broker.port(), broker.rack()));

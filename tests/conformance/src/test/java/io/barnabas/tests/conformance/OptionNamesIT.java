@@ -37,6 +37,7 @@ class OptionNamesIT {
             "kafka-erase.sh",
             "kafka-groups.sh",
             "kafka-kraft-export.sh",
+            "kafka-resources.sh",
             "kafka-rolling-restart.sh",
             "kafka-share-groups.sh",
             "kafka-tier.sh",

@@ -80,6 +80,7 @@ class FailedCommandsIT {
             kafka-producer-perf-test.sh --producer-props bootstrap.servers=BROKER --producer.config SETTINGS --topic orders --num-records 1 --record-size 10 --throughput -1
             kafka-reassign-partitions.sh CONNECTION --list
             kafka-replica-verification.sh --broker-list BROKER --command-config SETTINGS --compacted
+            kafka-resources.sh CONNECTION --export cluster
             kafka-rolling-restart.sh CONNECTION --status
             kafka-share-groups.sh CONNECTION --delete --group workers
             kafka-streams-application-reset.sh --bootstrap-server BROKER --config-file SETTINGS --application-id totals

@@ -97,6 +97,8 @@ class HelpExamplesIT {
                 "delegation.token.secret.key=secret",
                 "authorizer.class.name=kafka.security.authorizer.AclAuthorizer",
                 "allow.everyone.if.no.acl.found=true",
+                // Otherwise the ACLs that examples add would hide topics from other examples.
+                "super.users=User:ANONYMOUS",
                 "offsets.topic.num.partitions=1",
                 "transaction.state.log.num.partitions=1",
                 "transaction.state.log.replication.factor=1",
@@ -211,6 +213,9 @@ class HelpExamplesIT {
         }
         ExampleShell shell = new ExampleShell(folder, REPLACEMENTS);
         for (Help help : Help.of(folder, script)) {
+            if (script.equals("kafka-resources.sh")) {
+                createTeam(folder, help);
+            }
             Refusal refusal = REFUSED.get(help.command());
             for (String example : help.examples()) {
                 if (ENDLESS.containsKey(script) && !example.contains("--compacted")) {
@@ -234,6 +239,18 @@ class HelpExamplesIT {
             ExampleShell shell = new ExampleShell(folder, Map.of("localhost:2181", own.zooKeeperAddress()));
             Help.of(folder, script).forEach(help -> help.examples().forEach(shell::succeed));
         }
+    }
+
+    /** Writes the file that the help shows in its comments. */
+    private static void createTeam(Path folder, Help help) throws IOException {
+        String indent = "  #   ";
+        write(folder.resolve("billing.txt"), "billing-secret");
+        Files.write(
+                Files.createDirectory(folder.resolve("team")).resolve("billing.yaml"),
+                help.lines().stream()
+                        .filter(line -> line.startsWith(indent))
+                        .map(line -> line.substring(indent.length()))
+                        .toList());
     }
 
     private static void createEmptyStore(Path folder) throws IOException {

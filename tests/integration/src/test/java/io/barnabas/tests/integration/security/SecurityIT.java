@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.Await;
 import io.barnabas.common.security.tls.TestCertificates;
@@ -161,6 +162,29 @@ public class SecurityIT {
         } finally {
             writer.shutdownNow();
         }
+    }
+
+    @Test
+    void shouldOnboardAUserFromAFileAndExportIt() throws Exception {
+        // Given
+        Path file = Installation.write(
+                work.resolve("dora.yaml"),
+                "{apiVersion: kafka.strimzi.io/v1, kind: KafkaUser, metadata: {name: dora}, spec: {",
+                "  authentication: {type: scram-sha-512}, quotas: {producerByteRate: 4096},",
+                "  authorization: {type: simple, acls: [{resource: {type: group, name: dora}, operations: [Read]}]}}}");
+        String secret = "--secret-file=dora/password=" + Installation.write(work.resolve("dora.txt"), "dora-secret");
+        String script = "kafka-resources.sh";
+        Path export = work.resolve("export");
+
+        // When
+        KeyedCluster.expect(
+                0, cluster.tool(script, "--from=" + file, secret, "--execute", "--allow-dangerous"), "3 applied");
+        KeyedCluster.expect(0, cluster.tool(script, "--export=" + export));
+
+        // Then
+        String exported = Files.readString(export.resolve("users/dora.yaml"));
+        assertTrue(exported.matches("(?s).*scram-sha-512.*type: group.*Read.*producerByteRate: 4096\\s*"), exported);
+        KeyedCluster.expect(0, cluster.tool(script, "--from=" + export), "The cluster matches the files.");
     }
 
     private static void allowAlice(String what) {
