@@ -20,7 +20,7 @@ final class SearchOptions {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Start with the records of this time: an age (90s, 15m, 2h, 7d), ms since 1970, or a time"
+            description = "Start at this time. Give an age such as 90s, 15m, 2h or 7d, or ms since 1970, or a time"
                     + " such as 2027-01-04T09:00, which is UTC unless it ends with a zone such as +01:00.")
     String since;
 

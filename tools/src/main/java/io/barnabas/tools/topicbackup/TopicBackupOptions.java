@@ -10,7 +10,6 @@ import io.barnabas.storage.tier.StoreSettings;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.Times;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -412,8 +411,8 @@ final class TopicBackupOptions {
     }
 
     private static long durationMs(String option, String value) {
-        require(value.matches("\\d{1,9}[smhd]"), option + " needs a number and a unit, such as 30d or 12h");
-        return Duration.parse((value.endsWith("d") ? "P" : "PT") + value).toMillis();
+        return Times.durationMs(value)
+                .orElseThrow(() -> new UsageException(option + " needs a number and a unit, such as 30d or 12h"));
     }
 
     /** Returns the replication factor of a topic in a cluster with so many brokers. */
