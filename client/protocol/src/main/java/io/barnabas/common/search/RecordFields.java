@@ -81,7 +81,7 @@ final class RecordFields implements FieldFilter.Fields {
 
     private byte[] lastHeader(String name) {
         byte[][] last = {null};
-        anyHeader.test(header -> {
+        boolean unused = anyHeader.test(header -> {
             if (header.key().equals(name)) {
                 last[0] = header.value();
             }
