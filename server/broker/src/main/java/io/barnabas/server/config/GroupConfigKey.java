@@ -57,14 +57,15 @@ public final class GroupConfigKey<T> {
                     "share.auto.offset.reset",
                     "latest",
                     Importance.MEDIUM,
-                    "Where a share group starts in a partition that is new to it.")
+                    "Where a share group starts when it first fetches from a topic: latest, earliest, or a time"
+                            + " ago, such as by_duration:PT1H. A partition that is added later starts at its first record.")
             .validatedBy(OffsetReset.VALIDATOR));
 
     public static final GroupConfigKey<String> SHARE_ISOLATION_LEVEL = new GroupConfigKey<>(ConfigKey.string(
                     "share.isolation.level",
                     "read_uncommitted",
                     Importance.MEDIUM,
-                    "Whether a share group gets the records of open and aborted transactions.")
+                    "With read_committed, a share group skips aborted records, and waits for open transactions.")
             .oneOf("read_committed", "read_uncommitted"));
     public static final GroupConfigKey<Boolean> SHARE_RENEW_ACKNOWLEDGE_ENABLE = new GroupConfigKey<>(ConfigKey.bool(
             "share.renew.acknowledge.enable",
@@ -76,7 +77,8 @@ public final class GroupConfigKey<T> {
             DeadLetterConfigs.TOPIC_NAME,
             "",
             Importance.MEDIUM,
-            "The topic for the records that a share group gives up. Empty for none."));
+            "The topic for the records that a share group gives up on, or empty for none. It must exist,"
+                    + " and have errors.deadletterqueue.group.enable=true."));
     public static final GroupConfigKey<Boolean> DEAD_LETTER_COPY_RECORD = new GroupConfigKey<>(ConfigKey.bool(
             DeadLetterConfigs.COPY_RECORD,
             false,

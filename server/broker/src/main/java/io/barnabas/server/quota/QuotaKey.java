@@ -9,10 +9,15 @@ import org.slf4j.LoggerFactory;
 
 /** The quotas of Kafka, as they are stored and as clients name them. */
 public enum QuotaKey {
+    /** Bytes per second that the client may produce to each broker. */
     PRODUCER_BYTE_RATE("producer_byte_rate", Format.LONG),
+    /** Bytes per second that the client may fetch from each broker. */
     CONSUMER_BYTE_RATE("consumer_byte_rate", Format.LONG),
+    /** The client's share of the time of each broker's network and validation threads. 100 means one whole thread. */
     REQUEST_PERCENTAGE("request_percentage", Format.DOUBLE),
+    /** Partitions per second that the client may create or delete. */
     CONTROLLER_MUTATION_RATE("controller_mutation_rate", Format.DOUBLE),
+    /** New connections per second to each broker. */
     CONNECTION_CREATION_RATE("connection_creation_rate", Format.INT);
 
     /** How values are stored. */

@@ -54,35 +54,95 @@ final class RegistryKeys {
 
     static ConfigDef all() {
         List<ConfigKey<?>> keys = new ArrayList<>(List.of(
-                list(BOOTSTRAP_SERVERS, List.of(), HIGH, "Kafka brokers, such as PLAINTEXT://host:9092."),
-                string(ZOOKEEPER, "", LOW, "ZooKeeper, where the brokers are found if there is no other setting."),
+                list(
+                        BOOTSTRAP_SERVERS,
+                        List.of(),
+                        HIGH,
+                        "The brokers, such as PLAINTEXT://host:9092. An address whose protocol differs from"
+                                + " kafkastore.security.protocol is ignored."),
+                string(
+                        ZOOKEEPER,
+                        "",
+                        LOW,
+                        "ZooKeeper's address, where the brokers are looked up if kafkastore.bootstrap.servers is not"
+                                + " set."),
                 string(TOPIC, "_schemas", HIGH, "The topic with the schemas."),
-                int32(REPLICATION_FACTOR, 3, HIGH, "Replicas of a new topic.").atLeast(1),
-                int32(TIMEOUT_MS, 10_000, MEDIUM, "How long a change may take, in ms.")
+                int32(
+                                REPLICATION_FACTOR,
+                                3,
+                                HIGH,
+                                "The replicas of the topic if the registry creates it, but at most one for each broker.")
                         .atLeast(1),
-                int32(INIT_TIMEOUT_MS, 60_000, MEDIUM, "How long to wait for Kafka at the start, in ms.")
+                int32(TIMEOUT_MS, 10_000, MEDIUM, "Milliseconds that a change, such as registering a schema, may take.")
+                        .atLeast(1),
+                int32(INIT_TIMEOUT_MS, 60_000, MEDIUM, "Milliseconds to wait for the brokers at the start.")
                         .atLeast(1),
                 string(GROUP_ID, "schema-registry", LOW, "The group in which registries elect their leader."),
-                list(LISTENERS, null, HIGH, "Addresses of the REST API, such as http://127.0.0.1:8081."),
+                list(
+                        LISTENERS,
+                        null,
+                        HIGH,
+                        "The addresses of the REST API, with http:// or https://. Without it, the registry listens on"
+                                + " http://127.0.0.1:8081."),
                 int32(PORT, 8081, LOW, "The port if listeners is not set."),
-                string(HOST_NAME, null, HIGH, "The name by which other registries reach this one."),
-                string(SCHEME, null, LOW, "http or https: how registries talk to each other."),
+                string(
+                        HOST_NAME,
+                        null,
+                        HIGH,
+                        "The name by which other registries reach this one. Set it if they are on other machines."),
+                string(
+                        SCHEME,
+                        null,
+                        LOW,
+                        "How registries talk to each other: http or https. Without it, they use https only if all"
+                                + " listeners do."),
                 string(OLD_SCHEME, null, LOW, "Old name of " + SCHEME + "."),
-                string(LEVEL, null, HIGH, "The compatibility level of subjects without one of their own."),
+                string(
+                        LEVEL,
+                        null,
+                        HIGH,
+                        "The compatibility level wherever none was set through the REST API. Without it, the level is"
+                                + " backward."),
                 string(OLD_LEVEL, "backward", LOW, "Old name of " + LEVEL + "."),
-                bool(VALIDATE_FIELDS, false, LOW, "The default of a subject's setting validateFields."),
-                bool(VALIDATE_AVRO_DEFAULTS, false, LOW, "Whether new Avro schemas need defaults of the right type."),
-                bool(MODES_CAN_CHANGE, true, LOW, "Whether clients may change modes."),
-                bool(ELIGIBLE, true, MEDIUM, "Whether this registry may become the leader."),
+                bool(
+                        VALIDATE_FIELDS,
+                        false,
+                        LOW,
+                        "The default of a subject's setting validateFields, which rejects reserved field names."),
+                bool(
+                        VALIDATE_AVRO_DEFAULTS,
+                        false,
+                        LOW,
+                        "Whether a new Avro schema is rejected if a default has the wrong type. Normalizing always"
+                                + " checks that."),
+                bool(MODES_CAN_CHANGE, true, LOW, "Whether clients may change modes, such as READONLY and IMPORT."),
+                bool(ELIGIBLE, true, MEDIUM, "Whether this registry may become the leader, which writes all changes."),
                 bool(OLD_ELIGIBLE, true, LOW, "Old name of " + ELIGIBLE + "."),
-                string(AUTHENTICATION, "NONE", LOW, "BASIC to ask for names and passwords."),
+                string(
+                        AUTHENTICATION,
+                        "NONE",
+                        LOW,
+                        "With BASIC, clients need a user name and a password. With NONE, they need no login."),
                 string(REALM, "", LOW, "The section of the JAAS file that names the file of users."),
                 list(ROLES, List.of("*"), LOW, "Users need one of these roles; * for any."),
-                string(CLIENT_CERTIFICATE, null, MEDIUM, "NONE, REQUESTED or REQUIRED."),
+                string(
+                        CLIENT_CERTIFICATE,
+                        null,
+                        MEDIUM,
+                        "Whether clients need a certificate: NONE, REQUESTED or REQUIRED. Without it, they need none."),
                 bool(OLD_CLIENT_CERTIFICATE, false, LOW, "Old form of " + CLIENT_CERTIFICATE + "."),
                 bool(RELOAD, true, LOW, "Whether renewed key stores and trust stores are used without a restart."),
-                string(ALLOWED_ORIGIN, "", LOW, "Web sites whose pages may use the registry; * for all."),
-                string(ALLOWED_METHODS, "", LOW, "The methods that these pages may use."),
+                string(
+                        ALLOWED_ORIGIN,
+                        "",
+                        LOW,
+                        "CORS: the origin of a web site whose pages may use the registry, or * for all. Those pages"
+                                + " can also change schemas."),
+                string(
+                        ALLOWED_METHODS,
+                        "",
+                        LOW,
+                        "CORS: the HTTP methods that the pages of access.control.allow.origin may use."),
                 string(RESPONSE_HEADERS, "", LOW, "Headers of all responses, such as set X-Frame-Options: DENY."),
                 list(EXTENSIONS, List.of(), LOW, "Not supported."),
                 list(OLD_EXTENSIONS, List.of(), LOW, "Not supported.")));

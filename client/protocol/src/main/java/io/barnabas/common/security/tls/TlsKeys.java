@@ -23,7 +23,7 @@ public final class TlsKeys {
                         "ssl.endpoint.identification.algorithm",
                         "https",
                         LOW,
-                        "How a broker's name is checked against its certificate; empty for no check."),
+                        "How a server's name is checked against its certificate; empty for no check."),
                 className("ssl.engine.factory.class", null, LOW, "Class that makes TLS engines."),
                 password("ssl.key.password", HIGH, "Password of the private key."),
                 string("ssl.keymanager.algorithm", "SunX509", LOW, "Algorithm of the key manager."),

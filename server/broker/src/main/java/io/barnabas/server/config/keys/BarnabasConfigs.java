@@ -35,7 +35,9 @@ public final class BarnabasConfigs {
             "barnabas.failure.detection.enable",
             true,
             MEDIUM,
-            "Notice brokers whose addresses refuse connections before their ZooKeeper sessions end, and report broken links between brokers early.");
+            "Remove brokers whose addresses refuse connections before their ZooKeeper sessions expire,"
+                    + " and report broken links between brokers early. Otherwise a link is reported only after a"
+                    + " request has failed.");
     public static final ConfigKey<Integer> FAILURE_DETECTION_PROBES = int32(
                     "barnabas.failure.detection.probes",
                     3,
@@ -52,7 +54,7 @@ public final class BarnabasConfigs {
             Loopback.SETTING,
             false,
             LOW,
-            "A listener on localhost listens on 127.0.0.1, and on ::1 too if the machine has IPv6.");
+            "Make a listener on localhost listen on ::1 as well as on 127.0.0.1, if the machine has IPv6.");
     public static final ConfigKey<Long> ELECTION_CANDIDATE_WAIT_MS = int64(
                     "barnabas.election.candidate.wait.ms",
                     ControllerConfig.DEFAULT_CANDIDATE_WAIT_MS,
@@ -99,31 +101,31 @@ public final class BarnabasConfigs {
                     "barnabas.authorizer.denial.log.interval.ms",
                     60_000L,
                     LOW,
-                    "After a denial, further ones of the same principal and resource are only counted for this"
-                            + " long, milliseconds. 0: every denial is logged.")
+                    "Milliseconds after a denial during which further denials of the same principal and resource"
+                            + " are only counted in kafka-authorizer.log. With 0, every denial is logged.")
             .atLeast(0);
     public static final ConfigKey<Long> SLOW_REQUEST_MS = int64(
                     "barnabas.slow.request.ms",
                     1_000L,
                     LOW,
-                    "Requests that take longer are logged, with the parts of their time, milliseconds. Fetches that"
-                            + " wait for records and members that wait for their group do not count. 0: none is"
-                            + " logged.")
+                    "A request that takes more milliseconds than this is logged in server.log, with the parts of"
+                            + " its time. Waiting for records or for a group does not count. With 0, none is logged.")
             .atLeast(0);
     public static final ConfigKey<Integer> PLUGIN_TIMEOUT_MS = int32(
                     "barnabas.plugin.timeout.ms",
                     30_000,
                     LOW,
-                    "The longest time for one call of a plugin, and for the wait for one of its threads, milliseconds."
-                            + " Plugins have ten times as long to start.")
+                    "The timeout in milliseconds for one call of a plugin, and for the wait for one of its"
+                            + " threads. Plugins have ten times as long to start.")
             .atLeast(1);
 
     public static final ConfigKey<String> HTTP_LISTENER = string(
             "barnabas.http.listener",
             "",
             MEDIUM,
-            "Where /metrics and the health checks are served: host:port, or LISTENER://host:port to use the users"
-                    + " and certificates of that listener. Nowhere if it is empty.");
+            "The address of the web console, /metrics and the health checks: host:port, or"
+                    + " LISTENER://host:port to use the users and certificates of that listener. If it is empty,"
+                    + " there is no HTTP listener.");
     public static final ConfigKey<List<String>> HTTP_HOST_NAMES = list(
             "barnabas.http.host.names",
             List.of(),
@@ -141,7 +143,8 @@ public final class BarnabasConfigs {
             "barnabas.connect.url",
             "",
             LOW,
-            "Address of Kafka Connect, whose connectors the web console lists: http://host:port.");
+            "The address of Kafka Connect, whose connectors the web console lists: http://host:port, or"
+                    + " http://user:password@host:port with a percent-encoded password.");
     public static final ConfigKey<String> CLUSTER_NAME = string(
             "barnabas.cluster.name",
             "",
@@ -183,7 +186,8 @@ public final class BarnabasConfigs {
                     "barnabas.audit.log.max.bytes",
                     100L * 1024 * 1024,
                     LOW,
-                    "Bytes that each of the three files of the audit log may take, together with its older parts.")
+                    "Bytes that each of the three files of the audit log may take, together with its rotated"
+                            + " parts. The oldest lines are deleted.")
             .atLeast(10L * 1024 * 1024);
 
     public static final ConfigKey<String> TIER_URL = string(
@@ -198,17 +202,20 @@ public final class BarnabasConfigs {
                     "barnabas.tier.s3.endpoint",
                     "",
                     LOW,
-                    "The address of a store that is compatible with S3: https://HOST:PORT."),
+                    "The address of a store that is compatible with S3: https://HOST:PORT. If it is empty, the"
+                            + " store is Amazon S3."),
             string(
                     "barnabas.tier.s3.region",
                     "",
                     LOW,
-                    "The region of the bucket. The default comes from the environment."),
+                    "The region of the bucket. If it is empty, AWS_REGION applies, or else the region of the AWS"
+                            + " profile or of the machine. With an endpoint, the fallback is us-east-1."),
             string(
                     "barnabas.tier.s3.path.style",
                     "",
                     LOW,
-                    "Whether requests name the bucket in their path instead of their host name. The default is true with an endpoint."));
+                    "Whether requests name the bucket in their path instead of their host name: true or false. If"
+                            + " it is empty, they do so only with an endpoint."));
 
     private static final List<ConfigKey<?>> KEYS = List.of(
             ALLOW_UNSIGNED_TOKENS,

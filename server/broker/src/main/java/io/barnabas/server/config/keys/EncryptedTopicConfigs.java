@@ -10,8 +10,12 @@ import java.util.List;
 
 /** The setting that encrypts a topic. As a dynamic setting of all brokers, it is the default of all topics. */
 public final class EncryptedTopicConfigs {
-    public static final ConfigKey<Boolean> ENCRYPTION =
-            bool(LogConfigKeys.ENCRYPTION, false, MEDIUM, "Whether the brokers encrypt the records on their disks.");
+    public static final ConfigKey<Boolean> ENCRYPTION = bool(
+            LogConfigKeys.ENCRYPTION,
+            false,
+            MEDIUM,
+            "Whether the brokers encrypt the topic's records on their disks. As a dynamic setting of all"
+                    + " brokers, it is the default of all topics.");
 
     public static final ConfigDef TOPIC = ConfigDef.of(List.of(ENCRYPTION));
 

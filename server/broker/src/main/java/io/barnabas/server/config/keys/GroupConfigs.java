@@ -32,7 +32,8 @@ public final class GroupConfigs {
                     "group.consumer.heartbeat.interval.ms",
                     5000,
                     MEDIUM,
-                    "Pause between heartbeats told to members (KIP-848), milliseconds.")
+                    "Milliseconds between the heartbeats of a member of a consumer group (KIP-848). A member can"
+                            + " take this long to learn of a new assignment.")
             .atLeast(1);
     public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_ASSIGNMENT_INTERVAL_MS = int32(
                     "group.consumer.max.assignment.interval.ms",
@@ -59,7 +60,9 @@ public final class GroupConfigs {
                     "group.consumer.migration.policy",
                     "bidirectional",
                     MEDIUM,
-                    "Whether groups with members may move between the classic protocol and KIP-848's.")
+                    "Which changes of protocol a group may make while it has members: upgrade allows only that"
+                            + " from the classic to the consumer protocol, downgrade only the reverse, bidirectional both,"
+                            + " and disabled neither.")
             .validatedBy(Validators.oneOfIgnoringCase("DISABLED", "DOWNGRADE", "UPGRADE", "BIDIRECTIONAL"));
     public static final ConfigKey<Integer> GROUP_CONSUMER_MIN_ASSIGNMENT_INTERVAL_MS = int32(
                     "group.consumer.min.assignment.interval.ms",
@@ -90,7 +93,8 @@ public final class GroupConfigs {
                     "group.consumer.session.timeout.ms",
                     45_000,
                     MEDIUM,
-                    "A member silent for this long is removed (KIP-848), milliseconds.")
+                    "A member of a consumer group (KIP-848) is removed after this many milliseconds without a"
+                            + " heartbeat.")
             .atLeast(1);
     public static final ConfigKey<List<String>> GROUP_COORDINATOR_REBALANCE_PROTOCOLS = list(
                     "group.coordinator.rebalance.protocols",

@@ -116,14 +116,14 @@ public final class KRaftConfigs {
                             "metadata.log.segment.min.bytes",
                             8_388_608,
                             HIGH,
-                            "KRaft: least accepted size of such a segment, bytes.")
+                            "KRaft: least accepted size of a segment of the metadata log, bytes.")
                     .atLeast(12)
                     .hidden(),
             int64(
                     "metadata.log.segment.ms",
                     604_800_000L,
                     HIGH,
-                    "KRaft: age at which such a segment is ended, milliseconds."),
+                    "KRaft: age at which a segment of the metadata log is ended, milliseconds."),
             int32(
                             "metadata.max.idle.interval.ms",
                             500,

@@ -30,9 +30,9 @@ public final class MasterKeyConfigs {
             MEDIUM,
             "The address of the Vault or OpenBao that has the master key of encrypted topics: https://host:8200.");
     public static final ConfigKey<String> VAULT_KEY =
-            string(VAULT_PREFIX + "key", "", MEDIUM, "The name of the master key in the transit engine.");
+            string(VAULT_PREFIX + "key", "", MEDIUM, "The name of the master key in Vault's transit engine.");
     public static final ConfigKey<String> VAULT_MOUNT =
-            string(VAULT_PREFIX + "mount", "transit", LOW, "The path at which the transit engine is mounted.");
+            string(VAULT_PREFIX + "mount", "transit", LOW, "The path at which Vault's transit engine is mounted.");
     public static final ConfigKey<String> VAULT_TOKEN_FILE = string(
             VAULT_PREFIX + "token.file", "", MEDIUM, "The file with the token for Vault. It is read for each request.");
     public static final ConfigKey<String> VAULT_NAMESPACE =
@@ -41,7 +41,8 @@ public final class MasterKeyConfigs {
             VAULT_PREFIX + "unwrap.only",
             false,
             LOW,
-            "Wrap keys with the key file, and use Vault only for those that it has wrapped. This is the way from Vault to a file.");
+            "Wrap keys with the key file, and use Vault only to unwrap the keys that it has wrapped. Set"
+                    + " this and rotate the master key to move from Vault to a key file.");
 
     static final List<ConfigKey<?>> KEYS = Stream.<ConfigKey<?>>concat(
                     Stream.of(

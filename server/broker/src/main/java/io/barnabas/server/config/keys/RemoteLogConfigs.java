@@ -18,16 +18,16 @@ public final class RemoteLogConfigs {
                     "remote.log.metadata.manager.impl.prefix",
                     "rlmm.config.",
                     MEDIUM,
-                    "Tiered storage: prefix of the settings handed to that class.")
+                    "Tiered storage: prefix of the settings handed to the metadata manager.")
             .validatedBy(Validators.nonEmptyString());
     public static final ConfigKey<String> REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX = string(
                     "remote.log.storage.manager.impl.prefix",
                     "rsm.config.",
                     MEDIUM,
-                    "Tiered storage: prefix of the settings handed to that class.")
+                    "Tiered storage: prefix of the settings handed to the storage manager.")
             .validatedBy(Validators.nonEmptyString());
     public static final ConfigKey<Boolean> REMOTE_LOG_STORAGE_SYSTEM_ENABLE =
-            bool("remote.log.storage.system.enable", false, MEDIUM, "Tiered storage: run it.");
+            bool("remote.log.storage.system.enable", false, MEDIUM, "Whether this broker offers tiered storage.");
     public static final ConfigKey<Integer> REMOTE_FETCH_MAX_WAIT_MS = int32(
                     "remote.fetch.max.wait.ms",
                     500,
@@ -146,8 +146,11 @@ public final class RemoteLogConfigs {
                     MEDIUM,
                     "Tiered storage: class that stores segments elsewhere.")
             .validatedBy(Validators.nonEmptyString());
-    public static final ConfigKey<String> REMOTE_LOG_STORAGE_MANAGER_CLASS_PATH =
-            string("remote.log.storage.manager.class.path", null, MEDIUM, "Tiered storage: class path of that class.");
+    public static final ConfigKey<String> REMOTE_LOG_STORAGE_MANAGER_CLASS_PATH = string(
+            "remote.log.storage.manager.class.path",
+            null,
+            MEDIUM,
+            "Tiered storage: class path of the storage manager.");
 
     static final List<ConfigKey<?>> KEYS = List.of(
             REMOTE_FETCH_MAX_WAIT_MS,
@@ -167,13 +170,17 @@ public final class RemoteLogConfigs {
             REMOTE_LOG_MANAGER_THREAD_POOL_SIZE,
             REMOTE_LOG_METADATA_CUSTOM_METADATA_MAX_BYTES,
             REMOTE_LOG_METADATA_MANAGER_CLASS_NAME,
-            string("remote.log.metadata.manager.class.path", null, MEDIUM, "Tiered storage: class path of that class."),
+            string(
+                    "remote.log.metadata.manager.class.path",
+                    null,
+                    MEDIUM,
+                    "Tiered storage: class path of the metadata manager."),
             REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX,
             string(
                             "remote.log.metadata.manager.listener.name",
                             null,
                             MEDIUM,
-                            "Tiered storage: listener that class connects to.")
+                            "Tiered storage: listener to which the metadata manager connects.")
                     .validatedBy(Validators.nonEmptyString()),
             REMOTE_LOG_READER_MAX_PENDING_TASKS,
             REMOTE_LOG_READER_THREADS,

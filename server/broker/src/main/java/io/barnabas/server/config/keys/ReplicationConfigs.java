@@ -22,8 +22,11 @@ public final class ReplicationConfigs {
             bool("controlled.shutdown.enable", true, MEDIUM, "Hand leadership over before stopping.");
     public static final ConfigKey<Integer> CONTROLLED_SHUTDOWN_MAX_RETRIES = int32(
             "controlled.shutdown.max.retries", 3, MEDIUM, "Further attempts when handing over leadership failed.");
-    public static final ConfigKey<Long> CONTROLLED_SHUTDOWN_RETRY_BACKOFF_MS =
-            int64("controlled.shutdown.retry.backoff.ms", 5000L, MEDIUM, "Pause before such an attempt, milliseconds.");
+    public static final ConfigKey<Long> CONTROLLED_SHUTDOWN_RETRY_BACKOFF_MS = int64(
+            "controlled.shutdown.retry.backoff.ms",
+            5000L,
+            MEDIUM,
+            "Pause before another attempt at a controlled shutdown, milliseconds.");
     public static final ConfigKey<Integer> CONTROLLER_SOCKET_TIMEOUT_MS = int32(
             "controller.socket.timeout.ms",
             30_000,
@@ -160,7 +163,7 @@ public final class ReplicationConfigs {
                             "unclean.leader.election.interval.ms",
                             300_000L,
                             MEDIUM,
-                            "Pause between searches for partitions that need such a leader, milliseconds.")
+                            "Pause between searches for partitions that need an unclean election, milliseconds.")
                     .atLeast(1)
                     .hidden());
 

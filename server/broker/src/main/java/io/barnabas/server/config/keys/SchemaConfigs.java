@@ -45,12 +45,14 @@ public final class SchemaConfigs {
                         URL,
                         List.of(),
                         MEDIUM,
-                        "Addresses of schema registries that share their schemas: http://host:port."),
+                        "The addresses of the schema registry, for schema validation and the web console:"
+                                + " http://host:port,... If one does not respond, the broker tries the next."),
                 string(
                                 CREDENTIALS_SOURCE,
                                 "URL",
                                 MEDIUM,
-                                "Place of the user name and password for the schema registry: URL or USER_INFO.")
+                                "Where the login for the schema registry is. With URL, it is in the address, as"
+                                        + " user:password@. With USER_INFO, it is in confluent.basic.auth.user.info.")
                         .oneOf("URL", "USER_INFO"),
                 password(USER_INFO, MEDIUM, "User name and password for the schema registry: user:password.")));
         keys.addAll(SslConfigs.ofClient(PREFIX));

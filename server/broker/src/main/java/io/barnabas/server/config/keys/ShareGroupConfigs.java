@@ -15,7 +15,8 @@ public final class ShareGroupConfigs {
                     "group.share.heartbeat.interval.ms",
                     5000,
                     MEDIUM,
-                    "Pause between heartbeats told to members of share groups, milliseconds.")
+                    "Milliseconds between the heartbeats of a member of a share group. A member can take this"
+                            + " long to learn of a new assignment.")
             .atLeast(1);
     public static final ConfigKey<Integer> GROUP_SHARE_MAX_HEARTBEAT_INTERVAL_MS = int32(
                     "group.share.max.heartbeat.interval.ms",
@@ -63,7 +64,7 @@ public final class ShareGroupConfigs {
                     "group.share.session.timeout.ms",
                     45_000,
                     MEDIUM,
-                    "A share consumer silent for this long is removed, milliseconds.")
+                    "A member of a share group is removed after this many milliseconds without a heartbeat.")
             .atLeast(1);
     public static final ConfigKey<Integer> GROUP_SHARE_ASSIGNMENT_INTERVAL_MS = int32(
                     "group.share.assignment.interval.ms",
@@ -87,7 +88,7 @@ public final class ShareGroupConfigs {
                     "group.share.delivery.count.limit",
                     5,
                     MEDIUM,
-                    "Deliveries of one record to a share group before it is given up.")
+                    "The number of deliveries after which a share group gives up on a record.")
             .between(2, 10);
     public static final ConfigKey<Integer> GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT = int32(
                     "group.share.min.delivery.count.limit",
@@ -105,7 +106,7 @@ public final class ShareGroupConfigs {
                     "group.share.partition.max.record.locks",
                     2000,
                     MEDIUM,
-                    "Records of one partition that a share group may have in flight.")
+                    "The most records of one partition that a share group may have in flight.")
             .between(100, 10_000);
     public static final ConfigKey<Integer> GROUP_SHARE_MIN_PARTITION_MAX_RECORD_LOCKS = int32(
                     "group.share.min.partition.max.record.locks",

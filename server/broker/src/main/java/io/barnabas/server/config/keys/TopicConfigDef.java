@@ -154,8 +154,8 @@ public final class TopicConfigDef {
                     "remote.log.delete.on.disable",
                     false,
                     MEDIUM,
-                    "Tiered storage: delete remote segments when it is turned off."),
-            bool("remote.storage.enable", false, MEDIUM, "Tiered storage: use it for this topic."),
+                    "Delete the remote segments when tiered storage is turned off."),
+            bool("remote.storage.enable", false, MEDIUM, "Whether this topic uses tiered storage."),
             int64("retention.bytes", -1L, MEDIUM, "Bytes of a partition kept before old segments go; -1 for no limit."),
             int64("retention.ms", 604_800_000L, MEDIUM, "Time segments are kept, milliseconds; -1 for no limit.")
                     .atLeast(-1),

@@ -61,13 +61,21 @@ public final class ZkConfigs {
                     LOW,
                     "Check ZooKeeper's names against their certificates: HTTPS or empty."),
             string("zookeeper.ssl.keystore.location", null, MEDIUM, "File of the key store towards ZooKeeper."),
-            password("zookeeper.ssl.keystore.password", MEDIUM, "Password of that key store."),
-            string("zookeeper.ssl.keystore.type", null, MEDIUM, "Form of that key store: JKS, PKCS12 or PEM."),
+            password("zookeeper.ssl.keystore.password", MEDIUM, "Password of the key store towards ZooKeeper."),
+            string(
+                    "zookeeper.ssl.keystore.type",
+                    null,
+                    MEDIUM,
+                    "Form of the key store towards ZooKeeper: JKS, PKCS12 or PEM."),
             bool("zookeeper.ssl.ocsp.enable", false, LOW, "Check certificates of ZooKeeper by OCSP."),
             string("zookeeper.ssl.protocol", "TLSv1.2", LOW, "Version of TLS preferred towards ZooKeeper."),
             string("zookeeper.ssl.truststore.location", null, MEDIUM, "File of the trust store towards ZooKeeper."),
-            password("zookeeper.ssl.truststore.password", MEDIUM, "Password of that trust store."),
-            string("zookeeper.ssl.truststore.type", null, MEDIUM, "Form of that trust store: JKS, PKCS12 or PEM."));
+            password("zookeeper.ssl.truststore.password", MEDIUM, "Password of the trust store towards ZooKeeper."),
+            string(
+                    "zookeeper.ssl.truststore.type",
+                    null,
+                    MEDIUM,
+                    "Form of the trust store towards ZooKeeper: JKS, PKCS12 or PEM."));
 
     private ZkConfigs() {}
 }
