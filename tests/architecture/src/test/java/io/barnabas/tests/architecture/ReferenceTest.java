@@ -44,13 +44,17 @@ class ReferenceTest {
             Files.writeString(file, wanted);
         }
 
-        List<String> expected = wanted.lines().toList();
-        List<String> actual = Files.exists(file) ? Files.readAllLines(file) : List.of();
+        List<String> expected = lines(wanted);
+        List<String> actual = Files.exists(file) ? lines(Files.readString(file)) : List.of();
         if (!expected.equals(actual)) {
             List<String> changes = Stream.concat(missing("- ", actual, expected), missing("+ ", expected, actual))
                     .toList();
             fail("docs/reference/" + name + " is stale. Renew it with: " + RENEW + "\n" + String.join("\n", changes));
         }
+    }
+
+    private static List<String> lines(String page) {
+        return SettingsReference.withoutGuides(page).lines().toList();
     }
 
     private static Stream<String> missing(String mark, List<String> lines, List<String> others) {

@@ -3,6 +3,8 @@ package io.barnabas.tests.architecture;
 import static io.barnabas.tests.architecture.Markdown.code;
 import static io.barnabas.tests.architecture.Markdown.row;
 import static io.barnabas.tests.architecture.Markdown.table;
+import static io.barnabas.tests.architecture.Markdown.text;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.barnabas.common.config.ConfigDef;
 import io.barnabas.common.config.ConfigException;
@@ -35,44 +37,39 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the keys of all settings. A setting is used if code reads it. Otherwise a trial shows whether it is refused or ignored. */
+/** Lists all settings with their descriptions. A setting is used if code reads it. Otherwise a trial shows whether it is refused or ignored. */
 final class SettingsReference {
     private static final String HEAD =
             """
             # Settings reference
 
-            These are all settings of brokers, topics, groups, quotas and the schema registry. The console's are among the broker's.
-            A setting of Apache Kafka has Apache's meaning, unless [Compatibility](../migrate/differences.md#settings) names a difference. The
-            name of a setting that only Barnabas has is a link to its guide. The [schema registry](../develop/schema-registry.md) also takes the settings
-            of a Kafka client with the prefix `kafkastore.`. A ZooKeeper server has the settings of Apache ZooKeeper.
+            These are all settings of brokers, topics, groups, quotas and the schema registry. A name is a link if a guide says more.
+            [Differences from Apache Kafka](../migrate/differences.md) lists the settings that behave differently there. The registry also takes
+            the settings of a Kafka client with the prefix `kafkastore.`, and a ZooKeeper server has the settings of Apache ZooKeeper.
 
-            - **dynamic**: `kafka-configs.sh` can change it for a single *broker*, or also for the *cluster*.
-              [A few changes](../migrate/differences.md#settings-that-change-while-brokers-run) do not take effect at once.
-            - **use**: an *ignored* setting is accepted and has [no effect](../migrate/differences.md#settings-without-an-effect). A *refused* one must
-              keep its default, or the broker [does not start](../migrate/differences.md#settings-that-prevent-the-start) or rejects the change.
-              *Plugins only* means that only the adapters for plugins read it.
+            - **Dynamic:** `kafka-configs.sh` can change the setting for one broker, or also for the whole cluster.
+            - **Ignored:** the setting is accepted, and has no effect. Its description says what it does in Apache Kafka.
+            - **Refused:** the setting must keep its default, or the server does not start or rejects the change.
+            - **Plugins only:** only the adapters for plugins read the setting.
             """;
-    private static final String TYPE = "type";
-    private static final String DEFAULT = "default";
-    private static final String VALID = "valid values";
+    private static final String REFUSED = "**Refused.**";
     private static final KafkaConfig BROKER = KafkaConfig.of(Map.of("zookeeper.connect", "localhost:2181"));
     private static final KafkaConfig TIERED = BROKER.with(Map.of("barnabas.tier.url", "s3://bucket/prefix"));
 
     private final SettingReaders readers = new SettingReaders();
     private final Map<String, String> guides = new TreeMap<>();
     private final StringBuilder page = new StringBuilder(HEAD);
-    private String oldPage = "";
 
     private SettingsReference() throws IOException, ReflectiveOperationException {
         Path docs = Sources.top().resolve("docs");
         for (Path file : Sources.below(docs)) {
             String name = docs.relativize(file).toString().replace('\\', '/');
-            if (name.equals("reference/settings.md")) {
-                oldPage = Files.readString(file);
-            } else if (name.matches("(?!reference/|internals/).*\\.md")) {
+            if (name.matches("(deploy/|develop/|operate/|secure/|repair/(?!alerts|troubleshooting)).*\\.md")) {
                 guides.put(name, Files.readString(file));
             }
         }
@@ -80,8 +77,8 @@ final class SettingsReference {
 
     static String page() throws IOException, ReflectiveOperationException {
         SettingsReference reference = new SettingsReference();
-        reference.addBroker("Broker: settings of Apache Kafka", BrokerConfigDef.DEF);
         reference.addBroker("Broker: settings of Barnabas", BarnabasConfigs.DEF, SchemaConfigs.BROKER);
+        reference.addBroker("Broker: settings of Apache Kafka", BrokerConfigDef.DEF);
         reference.addBroker("Broker: not in server.properties", BrokerQuotaConfigs.DEF, EncryptedTopicConfigs.TOPIC);
         reference.addTopic();
         reference.addGroup();
@@ -90,50 +87,81 @@ final class SettingsReference {
         return reference.page.toString();
     }
 
+    /** Returns the page without its links to guides, which change whenever somebody edits a guide. */
+    static String withoutGuides(String page) {
+        return page.replaceAll("(?m)^\\| \\[(`[^`]+`)]\\([^)]+\\)", "| $1");
+    }
+
     private void addBroker(String heading, ConfigDef... definitions) throws ReflectiveOperationException {
-        page.append(table(heading, "setting", TYPE, DEFAULT, VALID, "dynamic", "use"));
+        addTable(heading);
         for (ConfigKey<?> key : keys(definitions)) {
-            page.append(row(name(key), type(key), value(key), valid(key), dynamic(key), brokerUse(key)));
+            add(key, brokerUse(key), value(key), valid(key), dynamic(key));
         }
     }
 
     private void addTopic() {
-        page.append(table("Topic", "setting", TYPE, DEFAULT, VALID, "the broker's default", "use"));
+        addTable("Topic");
         for (ConfigKey<?> key :
                 keys(TopicConfigDef.DEF, SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC, EncryptedTopicConfigs.TOPIC)) {
-            String ofBroker =
-                    TopicConfigDef.serverKey(key.name()).map(Markdown::code).orElse("");
-            page.append(row(name(key), type(key), value(key), valid(key), ofBroker, topicUse(key)));
+            String value = TopicConfigDef.serverKey(key.name())
+                    .map(ofBroker -> inherited(key, ofBroker))
+                    .orElse(value(key));
+            add(key, topicUse(key), value, valid(key));
         }
     }
 
     private void addGroup() throws ReflectiveOperationException {
-        page.append(table("Group", "setting", TYPE, DEFAULT, VALID, "the broker's default"));
+        addTable("Group");
         for (Object each : (List<?>) Internals.get(GroupConfigKey.class, "ALL")) {
             ConfigKey<?> key = (ConfigKey<?>) Internals.get(each, "definition");
-            Object ofBroker = Internals.get(each, "brokerKey");
-            String valid = ofBroker == null
-                    ? valid(key)
-                    : code(Internals.get(each, "min")) + " to " + code(Internals.get(each, "max"));
-            page.append(row(name(key), type(key), value(key), valid, ofBroker == null ? "" : code(ofBroker)));
+            if (Internals.get(each, "brokerKey") instanceof ConfigKey<?> ofBroker) {
+                String valid = "Valid: from " + bound(each, "min") + " to " + bound(each, "max") + ".";
+                add(key, "", inherited(key, ofBroker.name()), valid);
+            } else {
+                add(key, "", value(key), valid(key));
+            }
         }
     }
 
-    private void addQuota() throws ReflectiveOperationException {
-        page.append(table("Quota", "setting", TYPE, "applies to"));
+    private static String bound(Object groupKey, String field) throws ReflectiveOperationException {
+        ConfigKey<?> key = (ConfigKey<?>) Internals.get(groupKey, field);
+        return code(key) + " (" + key.defaultText() + ")";
+    }
+
+    /** No response of a broker describes a quota, so the descriptions are only in the Javadoc. */
+    private void addQuota() throws IOException, ReflectiveOperationException {
+        addTable("Quota");
+        String file = "server/broker/src/main/java/" + QuotaKey.class.getName().replace('.', '/') + ".java";
+        String source = Files.readString(Sources.top().resolve(file));
         for (QuotaKey key : QuotaKey.values()) {
-            String type = Internals.get(key, "format").toString().toLowerCase(Locale.ROOT);
-            page.append(row(code(key), type, key.isForIps() ? "IP addresses" : "users and client ids"));
+            Matcher javadoc = Pattern.compile("/\\*\\* (.*) \\*/\\s+" + key.name() + "\\(")
+                    .matcher(source);
+            assertTrue(javadoc.find(), "QuotaKey." + key.name() + " needs a Javadoc of one line");
+            String scope = key.isForIps() ? "For IP addresses." : "For users and client ids.";
+            page.append(
+                    row(code(key), text(javadoc.group(1)) + "<br>" + type(Internals.get(key, "format")) + " " + scope));
         }
     }
 
     private void addRegistry() throws ReflectiveOperationException {
-        page.append(table("Schema registry", "setting", TYPE, DEFAULT, VALID, "meaning"));
+        addTable("Schema registry");
         Object all = Internals.call(Class.forName("io.barnabas.registry.config.RegistryKeys"), "all");
         for (ConfigKey<?> key : keys((ConfigDef) all)) {
-            String meaning = isRefused(key, RegistryConfig::new) ? "**refused**" : key.doc();
-            page.append(row(name(key), type(key), value(key), valid(key), meaning));
+            add(key, isRefused(key, RegistryConfig::new) ? REFUSED : "", value(key), valid(key));
         }
+    }
+
+    /** Names and defaults can be very long, so further columns would leave no room for the description. */
+    private void addTable(String heading) {
+        page.append(table(heading, "setting", "meaning"));
+    }
+
+    private void add(ConfigKey<?> key, String use, String... facts) {
+        String details = Stream.of(facts)
+                .filter(fact -> !fact.isEmpty())
+                .map(" "::concat)
+                .collect(Collectors.joining());
+        page.append(row(name(key), (use + " " + text(key.doc())).strip() + "<br>" + type(key.type()) + details));
     }
 
     private static List<ConfigKey<?>> keys(ConfigDef... definitions) {
@@ -148,13 +176,11 @@ final class SettingsReference {
         if (!name.startsWith("barnabas.") && !name.startsWith(SchemaConfigs.PREFIX)) {
             return code(name);
         }
-        Map<String, Long> mentions = new TreeMap<>();
-        guides.forEach((guide, text) -> mentions.put("[" + code(name) + "](../" + guide + ")", mentions(name, text)));
-        // A link stays while its guide names the setting, so that other edits of guides do not make the page stale.
-        return mentions.keySet().stream()
-                .filter(link -> mentions.get(link) > 0)
-                .max(Comparator.<String, Boolean>comparing(oldPage::contains).thenComparing(mentions::get))
-                .orElseThrow(() -> new AssertionError("No guide in docs/ explains the setting " + name));
+        return guides.entrySet().stream()
+                .filter(guide -> mentions(name, guide.getValue()) > 0)
+                .max(Comparator.comparing(guide -> mentions(name, guide.getValue())))
+                .map(guide -> "[" + code(name) + "](../" + guide.getKey() + ")")
+                .orElse(code(name));
     }
 
     /** A guide may also name a prefix once and then the ends of names, and may explain all settings of TLS together. */
@@ -172,25 +198,36 @@ final class SettingsReference {
         return Pattern.compile("(?<![\\w.])" + regex).matcher(text).results().count();
     }
 
-    private static String type(ConfigKey<?> key) {
-        return key.type().toString().toLowerCase(Locale.ROOT);
+    private static String type(Object type) {
+        return "Type: " + type.toString().toLowerCase(Locale.ROOT) + ".";
     }
 
     private static String value(ConfigKey<?> key) {
-        return key.defaultText() == null ? "" : code(key.defaultText().isEmpty() ? "\"\"" : key.defaultText());
+        return key.defaultText() == null ? "" : "Default: " + defaultText(key) + ".";
+    }
+
+    private static String inherited(ConfigKey<?> key, String ofBroker) {
+        return "Default: the broker's " + code(ofBroker) + ", or else " + defaultText(key) + ".";
+    }
+
+    private static String defaultText(ConfigKey<?> key) {
+        return key.defaultText().isEmpty() ? "empty" : code(key.defaultText());
     }
 
     private static String valid(ConfigKey<?> key) {
-        return key.validator().map(Validator::allowed).map(Markdown::code).orElse("");
+        return key.validator()
+                .map(Validator::allowed)
+                .map(allowed -> "Valid: " + code(allowed) + ".")
+                .orElse("");
     }
 
     private static String dynamic(ConfigKey<?> key) throws ReflectiveOperationException {
         Set<?> classes =
                 (Set<?>) Internals.get(Class.forName("io.barnabas.server.config.BrokerChangeRules"), "CLASSES");
         if (!(Boolean) Internals.call(BrokerConfigs.class, "isDynamic", key.name()) || classes.contains(key.name())) {
-            return "no";
+            return "";
         }
-        return key.dynamicMode() == DynamicMode.PER_BROKER ? "broker" : "cluster";
+        return key.dynamicMode() == DynamicMode.PER_BROKER ? "Dynamic for one broker." : "Dynamic for the cluster.";
     }
 
     private String brokerUse(ConfigKey<?> key) {
@@ -204,7 +241,7 @@ final class SettingsReference {
         ConfigKey<?> plain = key.named(key.name().replaceFirst("^(barnabas|confluent).*\\.(?=ssl\\.)", ""));
         if (Stream.of(PluginSetting.Kind.values())
                 .anyMatch(kind -> kind.key().equals(plain.name()) && !kind.isSupported())) {
-            return "**refused**, except built-in classes";
+            return "**Refused,** except for built-in classes.";
         }
         return use(plain, setting -> TIERED.with(setting).throwIfRefused());
     }
@@ -216,9 +253,11 @@ final class SettingsReference {
     private String use(ConfigKey<?> key, Consumer<Map<String, String>> check) {
         Set<String> classes = readers.of(key.name());
         if (!classes.isEmpty()) {
-            return classes.stream().allMatch(name -> name.startsWith("io.barnabas.plugins.")) ? "plugins only" : "used";
+            return classes.stream().allMatch(name -> name.startsWith("io.barnabas.plugins."))
+                    ? "**Plugins only.**"
+                    : "";
         }
-        return isRefused(key, check) ? "**refused**" : "**ignored**";
+        return isRefused(key, check) ? REFUSED : "**Ignored.**";
     }
 
     private static boolean isRefused(ConfigKey<?> key, Consumer<Map<String, String>> check) {
