@@ -2,14 +2,13 @@ package io.barnabas.diagnosis;
 
 import io.barnabas.common.InternalTopics;
 import io.barnabas.common.Quantities;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The rules for the replication factors of internal topics. Each returns the problem and its cure, if there is one. */
 public final class InternalReplicas {
     public static final String OFFSETS_FACTOR = "offsets.topic.replication.factor";
-
-    private static final int SAFE_REPLICAS = 3;
 
     private InternalReplicas() {}
 
@@ -39,13 +38,14 @@ public final class InternalReplicas {
      * @param replicas the number of replicas of each of its partitions
      */
     public static Optional<Shortage> ofTierMetadata(String topic, IntStream replicas, int brokers) {
-        int wanted = Math.min(SAFE_REPLICAS, brokers);
+        int wanted = Redundancy.advisedFactor(brokers);
         int fewest = replicas.min().orElse(wanted);
         return fewest >= wanted
                 ? Optional.empty()
                 : Optional.of(new Shortage(
                         topic + " has only " + Quantities.count(fewest, "replica")
                                 + ", and a remote segment cannot be found without its record",
-                        "Raise that to " + wanted + " with kafka-reassign-partitions.sh."));
+                        "Add replicas with kafka-balance.sh " + Redundancy.moreReplicas(List.of(topic), brokers)
+                                + ". It shows the plan, and --execute starts it."));
     }
 }

@@ -10,12 +10,24 @@ import java.util.List;
  * @param minIsr its min.insync.replicas
  */
 public record Redundancy(int replicas, List<Integer> inSync, int minIsr) {
+    private static final int USUAL_FACTOR = 3;
+
     /** The effect of a broker's stop on the partition. */
     public enum Outage {
         NONE,
         /** Writes with acks=all fail. */
         WRITES,
         OFFLINE
+    }
+
+    /** The replication factor to advise in a cluster with this many brokers. */
+    static int advisedFactor(int brokers) {
+        return Math.min(USUAL_FACTOR, brokers);
+    }
+
+    /** The arguments with which {@code kafka-balance.sh} plans to give these topics the advised replication factor. */
+    public static String moreReplicas(List<String> topics, int brokers) {
+        return "--replication-factor " + advisedFactor(brokers) + " --topic " + String.join(" --topic ", topics);
     }
 
     /** The in-sync replicas that writes with acks=all need. A leader never requires more than the partition has replicas. */

@@ -23,6 +23,11 @@ record ClusterCheck(
         ClusterSnapshot cluster, int brokerId, int defaultMinIsr, boolean compactsByDefault, boolean holdsTombstones) {
     private static final int NAMES_SHOWN = 5;
 
+    /** Before the first broker is replaced, the cluster has no balancer. */
+    private static final String ADD_REPLICAS =
+            "If a broker runs Barnabas already, kafka-balance.sh --replication-factor N"
+                    + " --topic NAME adds replicas. Otherwise use kafka-reassign-partitions.sh.";
+
     void run(List<Finding> findings) {
         if (cluster.migrating()) {
             findings.add(Finding.fail(
@@ -79,15 +84,13 @@ record ClusterCheck(
     private void stopping(List<Finding> findings) {
         String without = " while broker " + brokerId + " is stopped: ";
         partitions(each -> outage(each) == Outage.OFFLINE)
-                .ifPresent(names -> findings.add(Finding.fail(
-                        "Offline" + without + names,
-                        "They need another in-sync replica. kafka-reassign-partitions.sh adds replicas.")));
+                .ifPresent(names -> findings.add(
+                        Finding.fail("Offline" + without + names, "They need another in-sync replica.", ADD_REPLICAS)));
         partitions(each -> outage(each) == Outage.WRITES)
-                .ifPresent(
-                        names -> findings.add(
-                                Finding.fail(
-                                        "No writes with acks=all" + without + names,
-                                        "They need more in-sync replicas than min.insync.replicas. Add replicas, or lower the setting.")));
+                .ifPresent(names -> findings.add(Finding.fail(
+                        "No writes with acks=all" + without + names,
+                        "They need more in-sync replicas than min.insync.replicas. Add replicas, or lower the setting.",
+                        ADD_REPLICAS)));
         if (cluster.controller().equals(Optional.of(brokerId))) {
             findings.add(Finding.warn(
                     "Broker " + brokerId + " is the controller",

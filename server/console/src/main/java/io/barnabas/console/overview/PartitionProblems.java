@@ -265,9 +265,11 @@ final class PartitionProblems {
                     false,
                     "Only one replica of " + String.join(" and ", topics),
                     "While one broker is down, the groups or transactions that it coordinates stop, however many"
-                            + " replicas their topics have. With its disk, their state is lost. Write a file that names"
-                            + " more replicas for each partition, and run:",
-                    commands.of("kafka-reassign-partitions", "--execute --reassignment-json-file FILE")));
+                            + " replicas their topics have. With its disk, their state is lost. This command shows a plan"
+                            + " that adds replicas, and with --execute it starts the plan:",
+                    commands.of(
+                            "kafka-balance",
+                            Redundancy.moreReplicas(topics, survey.loads().size()))));
         }
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.console.topics;
 
 import io.barnabas.console.page.Commands;
 import io.barnabas.console.page.Problem;
+import io.barnabas.diagnosis.Redundancy;
 import io.barnabas.metadata.MetadataImage;
 import io.barnabas.metadata.PartitionImage;
 import io.barnabas.metadata.TopicImage;
@@ -141,19 +142,13 @@ public final class FaultTolerance {
                             + " There is only one broker. Start another one with its own broker.id, port and log.dirs:",
                     "bin/kafka-server-start.sh -daemon config/server-2.properties");
         }
-        String file = topic + ".json";
-        String apply = commands.of("kafka-reassign-partitions", "--execute --reassignment-json-file " + file);
-        return partitions.size() > Reassignment.MAX_PARTITIONS
-                ? new Problem(
-                        false,
-                        title,
-                        explanation + " Write more replicas into a file, which this command applies:",
-                        apply)
-                : new Problem(
-                        false,
-                        title,
-                        explanation + " These commands add replicas:",
-                        "echo '" + Reassignment.withMoreReplicas(topic, partitions, metadata) + "' > " + file + "\n"
-                                + apply);
+        return new Problem(
+                false,
+                title,
+                explanation + " This command shows a plan that adds replicas, and with --execute it starts the plan:",
+                commands.of(
+                        "kafka-balance",
+                        Redundancy.moreReplicas(
+                                List.of(topic), metadata.brokers().size())));
     }
 }

@@ -51,7 +51,8 @@ class OverviewPageTest {
         metadata.with("__consumer_offsets", 0, 1, List.of(1, 2), List.of(1, 2))
                 .with("__remote_log_metadata", 0, 1, List.of(1), List.of(1));
         assertEquals(
-                List.of("Raise that to 2 with kafka-reassign-partitions.sh."),
+                List.of("Add replicas with kafka-balance.sh --replication-factor 2 --topic __remote_log_metadata."
+                        + " It shows the plan, and --execute starts it."),
                 OverviewPage.internalReplicas(metadata.image(), 3).stream()
                         .map(Problem::explanation)
                         .toList());

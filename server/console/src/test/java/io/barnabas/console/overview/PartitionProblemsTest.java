@@ -130,6 +130,9 @@ class PartitionProblemsTest {
 
         assertEquals(List.of(), find(alone, 1));
         assertEquals(List.of("Only one replica of __consumer_offsets"), titles(find(grown, 1)));
+        assertEquals(
+                "--replication-factor 2 --topic __consumer_offsets",
+                find(grown, 1).get(0).command().replaceFirst("bin/kafka-balance.sh --bootstrap-server \\S+ ", ""));
     }
 
     @Test

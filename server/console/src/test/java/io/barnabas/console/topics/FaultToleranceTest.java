@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.barnabas.common.Json;
 import io.barnabas.common.message.UpdateMetadataRequestData.UpdateMetadataPartitionState;
 import io.barnabas.console.cluster.FakeCluster;
 import io.barnabas.console.page.Commands;
 import io.barnabas.metadata.MetadataImage;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -71,15 +69,11 @@ class FaultToleranceTest {
     }
 
     @Test
-    void shouldWriteAFileThatAddsReplicas() {
-        String command = tolerance(List.of(2), List.of(List.of(2), List.of(2)), 1)
-                .problem()
-                .command();
-        String file = command.substring(command.indexOf('{'), command.lastIndexOf('\''));
+    void shouldNameTheCommandThatAddsReplicas() {
         assertEquals(
-                "[{topic=orders, partition=0, replicas=[2, 1, 3]}, {topic=orders, partition=1, replicas=[2, 3, 1]}]",
-                Json.object(file.getBytes(StandardCharsets.UTF_8), "file")
-                        .get("partitions")
-                        .toString());
+                "bin/kafka-balance.sh --bootstrap-server localhost:9092 --replication-factor 3 --topic orders",
+                tolerance(List.of(2), List.of(List.of(2), List.of(2)), 1)
+                        .problem()
+                        .command());
     }
 }
