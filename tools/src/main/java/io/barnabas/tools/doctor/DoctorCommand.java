@@ -1,6 +1,5 @@
 package io.barnabas.tools.doctor;
 
-import io.barnabas.cli.Color;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsageException;
@@ -8,6 +7,7 @@ import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapServers;
 import io.barnabas.clients.ClientConfigs;
 import io.barnabas.common.security.SecurityProtocol;
+import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.Tool;
 import java.io.IOException;
@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -43,8 +44,6 @@ public final class DoctorCommand extends Tool {
     private static final int USUAL_BROKER_PORT = 9092;
     private static final int USUAL_ZOOKEEPER_PORT = 2181;
     private static final int MAX_TIMEOUT_MS = 60_000;
-    private static final int NAME_WIDTH = 11;
-    private static final int VERDICT_WIDTH = 5;
 
     @Heading("Connection")
     @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", description = SharedHelp.BOOTSTRAP_SERVER)
@@ -61,6 +60,9 @@ public final class DoctorCommand extends Tool {
             paramLabel = "MS",
             description = "The wait for each answer, up to 60000. Default: ${DEFAULT-VALUE}.")
     int timeoutMs = 2000;
+
+    @Mixin
+    final JsonOption json = new JsonOption();
 
     @Heading("More checks")
     @Option(
@@ -139,9 +141,12 @@ public final class DoctorCommand extends Tool {
         }
         if (preflight != null) {
             if (bootstrapServer != null || commandConfig != null || topic != null || zooKeeper != null || roundTrip) {
-                throw new UsageException("--preflight goes only with --override and --timeout-ms");
+                throw new UsageException("--preflight goes only with --override, --timeout-ms and --json");
             }
-            return conclude(new Preflight(timeoutMs).run(Path.of(preflight), overrides, System.getenv()));
+            Readiness readiness =
+                    new Readiness(new Preflight(timeoutMs).run(Path.of(preflight), overrides, System.getenv()));
+            json.print(readiness, out);
+            return readiness.passed() ? SUCCESS : FAILURE;
         }
         if (!overrides.isEmpty()) {
             throw new UsageException("--override needs --preflight");
@@ -158,7 +163,9 @@ public final class DoctorCommand extends Tool {
                 commandConfig == null ? Map.of() : propertiesFrom(commandConfig),
                 timeoutMs);
         suitCommand(new HashMap<>());
-        return examine(examination, steps(examination.security().protocol()));
+        Checkup checkup = Checkup.run(examination, steps(examination.security().protocol()), json.messages(out, err));
+        json.print(checkup, out);
+        return checkup.passed() ? SUCCESS : FAILURE;
     }
 
     private int mayStop() throws IOException, InterruptedException {
@@ -169,7 +176,7 @@ public final class DoctorCommand extends Tool {
         settings.put(ClientConfigs.BOOTSTRAP_SERVERS, bootstrapServer);
         settings.putIfAbsent(ClientConfigs.CLIENT_ID, Examination.CLIENT_ID);
         suitCommand(settings);
-        return new MayStop(this, mayStop, acceptNeverSafe).run(settings, waitSeconds);
+        return new MayStop(this, json, mayStop, acceptNeverSafe).run(settings, waitSeconds);
     }
 
     @Override
@@ -226,64 +233,5 @@ public final class DoctorCommand extends Tool {
         steps.add(new TierStep(commandConfig));
         steps.add(new AuditStep());
         return steps;
-    }
-
-    private int examine(Examination examination, List<Step> steps) {
-        int failed = 0;
-        int warned = 0;
-        boolean blocked = false;
-        for (int i = 0; i < steps.size(); i++) {
-            Step step = steps.get(i);
-            Finding finding = !blocked || step.runsAfterFailure()
-                    ? step.examine(examination)
-                    : Finding.skipped("not checked: an earlier step failed");
-            show(padded((i + 1) + " " + step.name(), NAME_WIDTH + 2), finding);
-            failed += finding.failed() ? 1 : 0;
-            blocked |= finding.failed() && step.isPrerequisite();
-            warned += finding.verdict() == Finding.Verdict.WARN ? 1 : 0;
-        }
-        out.println();
-        out.println(summary(failed, warned));
-        return failed == 0 ? SUCCESS : FAILURE;
-    }
-
-    /** Prints the obstacles last, where the operator looks first. */
-    private int conclude(List<Preflight.Result> results) {
-        List<Preflight.Result> obstacles =
-                results.stream().filter(each -> each.finding().failed()).toList();
-        results.stream().filter(each -> !each.finding().failed()).forEach(this::show);
-        out.println();
-        if (obstacles.isEmpty()) {
-            Color.GOOD.println(out, "ready");
-        } else {
-            Color.BAD.println(out, "not ready:");
-        }
-        obstacles.forEach(this::show);
-        return obstacles.isEmpty() ? SUCCESS : FAILURE;
-    }
-
-    private void show(Preflight.Result result) {
-        show(padded(result.area(), NAME_WIDTH), result.finding());
-    }
-
-    private void show(String label, Finding finding) {
-        out.print(label);
-        finding.verdict().color.print(out, padded(finding.verdict().shown, VERDICT_WIDTH));
-        out.println(finding.text());
-        for (String line : finding.advice()) {
-            out.println(" ".repeat(label.length() + VERDICT_WIDTH) + line);
-        }
-    }
-
-    private static String padded(String text, int width) {
-        return text + " ".repeat(Math.max(1, width - text.length()));
-    }
-
-    private String summary(int failed, int warned) {
-        if (failed > 0) {
-            return "Start with the first FAIL. It may be the cause of the later failures.";
-        }
-        String all = warned > 0 ? "Clients can connect; see the warnings above." : "All checks passed.";
-        return roundTrip ? all : all + " --round-trip also writes a record and reads it back.";
     }
 }

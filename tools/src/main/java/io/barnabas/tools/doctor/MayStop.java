@@ -1,7 +1,6 @@
 package io.barnabas.tools.doctor;
 
 import io.barnabas.cli.BaseCommand;
-import io.barnabas.cli.Color;
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
 import io.barnabas.common.concurrent.Backoff;
@@ -10,15 +9,14 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.diagnosis.RestartReport;
 import io.barnabas.diagnosis.RestartReport.Verdict;
-import io.barnabas.metadata.RollingRestartLease;
-import java.io.PrintStream;
+import io.barnabas.tools.JsonOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** {@code kafka-doctor.sh --may-stop}: says whether a broker can be stopped without an outage. It changes nothing. */
-record MayStop(BaseCommand command, int brokerId, boolean acceptNeverSafe) {
+record MayStop(BaseCommand command, JsonOption json, int brokerId, boolean acceptNeverSafe) {
     /** Like every failure of a command, so that no mistake is taken for an answer. */
     static final int UNKNOWN = BaseCommand.FAILURE;
 
@@ -68,32 +66,16 @@ record MayStop(BaseCommand command, int brokerId, boolean acceptNeverSafe) {
     }
 
     private int unknown(String reason) {
-        Color.WARNING.println(command.out, "unknown: broker " + brokerId + " could not be checked");
-        command.out.println("  " + reason);
+        json.print(new StopAnswer.Unknown(brokerId, reason), command.out);
         return UNKNOWN;
     }
 
     private int print(RestartReport report, StopCheck check) {
-        PrintStream out = command.out;
         Verdict verdict = report.verdict(check, acceptNeverSafe);
-        String broker = "broker " + brokerId;
-        Color color = verdict == Verdict.YES ? Color.GOOD : verdict == Verdict.NOT_YET ? Color.WARNING : Color.BAD;
-        color.println(
-                out,
-                switch (verdict) {
-                    case YES ->
-                        "yes: " + broker + (report.isRegistered(brokerId) ? " may be stopped" : " is not running")
-                                + (check.affected() > 0 ? ", with these accepted outages" : "");
-                    case NOT_YET -> "not yet: " + broker + " is needed now";
-                    case NEVER -> "never: " + broker + " cannot be stopped without an outage";
-                });
-        report.reasons(check, topic -> true, Integer.MAX_VALUE).forEach(line -> out.println("  " + line));
-        if (report.leaseStatus() != RollingRestartLease.Status.NONE) {
-            out.println(report.rollingRestartText());
-        }
+        json.print(new StopAnswer(report, check, verdict), command.out);
         if (verdict == Verdict.NEVER) {
-            command.hint("add replicas with kafka-reassign-partitions.sh, or lower min.insync.replicas."
-                    + " --accept-never-safe accepts the outage.");
+            command.hint("add replicas with kafka-balance.sh --replication-factor N --topic NAME, or lower"
+                    + " min.insync.replicas. --accept-never-safe accepts the outage.");
         }
         return switch (verdict) {
             case YES -> BaseCommand.SUCCESS;

@@ -47,15 +47,13 @@ final class Preflight {
     private static final int NO_ID = -1;
     private static final int OLDEST_FETCH = fetchVersion(MetadataVersion.IBP_2_7_IV2);
 
-    record Result(String area, Finding finding) {}
-
     /** Adds findings to a list. It may throw what the broker throws at its start. */
     private interface Check {
         void run(List<Finding> findings) throws IOException;
     }
 
     private final int timeoutMs;
-    private final List<Result> results = new ArrayList<>();
+    private final List<NamedFinding> results = new ArrayList<>();
 
     // Each of these stays null if its check fails.
     private KafkaConfig config;
@@ -70,7 +68,7 @@ final class Preflight {
         this.timeoutMs = timeoutMs;
     }
 
-    List<Result> run(Path file, List<String> overrides, Map<String, String> environment) {
+    List<NamedFinding> run(Path file, List<String> overrides, Map<String, String> environment) {
         java(environment.get(BROKER_COMMAND));
         check("settings", true, "are valid, and Barnabas supports them", found -> settings(file, overrides, found));
         String usable = "can be read and written with these settings";
@@ -168,7 +166,7 @@ final class Preflight {
     }
 
     private void add(String area, Finding finding) {
-        results.add(new Result(area, finding));
+        results.add(new NamedFinding(area, finding));
     }
 
     private void settings(Path file, List<String> overrides, List<Finding> findings) {

@@ -207,7 +207,7 @@ class PreflightOfOldClusterTest {
         String zooKeeper = "zookeeper.connect=" + server.getConnectString() + "/" + work.getFileName();
         var results = new Preflight(30_000).run(file, List.of(zooKeeper, "log.dirs=" + work), Map.of());
         assertFalse(results.toString().contains("hunter2"), results::toString);
-        var found = results.stream().filter(each -> each.area().equals(area)).toList();
+        var found = results.stream().filter(each -> each.name().equals(area)).toList();
         assertEquals(1, found.size(), results::toString);
         return found.get(0).finding();
     }
