@@ -6,10 +6,12 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapServers;
 import io.barnabas.clients.ClientConfigs;
+import io.barnabas.common.ShellWord;
 import io.barnabas.common.security.SecurityProtocol;
 import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import io.barnabas.tools.Tool;
+import io.barnabas.tools.doctor.lag.LagCheck;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
@@ -18,20 +20,21 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code kafka-doctor.sh}: explains why a client cannot use its cluster, or runs {@link MayStop} or the {@link Preflight}. The
+ * {@code kafka-doctor.sh}: explains why a client cannot use its cluster, or runs the {@link LagCheck}, {@link MayStop} or the {@link Preflight}. The
  * exit status is 0 if there is no problem.
  */
 @UsesCluster(changedBy = "--round-trip", notFor = "--preflight")
 @Command(
         name = "kafka-doctor.sh",
         description = "Checks step by step whether a client can use a cluster, and says what to fix. Exits with 1 if a"
-                + " step fails, for example while a partition cannot be read or written. It can also check whether a"
-                + " broker may be stopped, or whether Barnabas can replace it.",
+                + " step fails, for example while a partition cannot be read or written. It can also say why a consumer"
+                + " group lags, whether a broker may be stopped, or whether Barnabas can replace it.",
         footer = {
             "# Check the way to the cluster, and show how many broker failures the topics tolerate",
             "kafka-doctor.sh --bootstrap-server localhost:9092",
@@ -84,6 +87,21 @@ public final class DoctorCommand extends Tool {
                     + " brokers a partition without a leader waits for.")
     String zooKeeper;
 
+    @Heading("If a consumer group lags")
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "Observe this group, and say why it lags: no members, rebalances, a stuck partition, an open"
+                    + " transaction, a quota, or slow consumers. Exit codes: 0 it keeps up, 1 unknown, 2 it lags.")
+    String group;
+
+    @Option(
+            names = "--observe",
+            paramLabel = "SECONDS",
+            description = "Observe the group for this long, up to " + LagCheck.MAX_SECONDS
+                    + ". Default: until the answer is certain, and at most " + LagCheck.DEFAULT_SECONDS + ".")
+    Integer observeSeconds;
+
     @Heading("Before a broker is stopped")
     @Option(
             names = "--may-stop",
@@ -128,17 +146,11 @@ public final class DoctorCommand extends Tool {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException, ExecutionException, InterruptedException {
         if (bootstrapServer == null && brokerList == null && preflight == null) {
             throw UsageException.missing("bootstrap-server");
         }
-        if (timeoutMs < 1 || timeoutMs > MAX_TIMEOUT_MS) {
-            throw new UsageException("--timeout-ms must be from 1 to " + MAX_TIMEOUT_MS);
-        }
-        given().exclude("may-stop", "preflight", "topic", "round-trip", "zookeeper", "timeout-ms");
-        if (mayStop == null && !given().among("wait", "accept-never-safe").isEmpty()) {
-            throw new UsageException("--wait and --accept-never-safe need --may-stop");
-        }
+        checkOptions();
         if (preflight != null) {
             if (bootstrapServer != null || commandConfig != null || topic != null || zooKeeper != null || roundTrip) {
                 throw new UsageException("--preflight goes only with --override, --timeout-ms and --json");
@@ -158,32 +170,57 @@ public final class DoctorCommand extends Tool {
         if (mayStop != null) {
             return mayStop();
         }
-        Examination examination = new Examination(
-                servers(BootstrapServers.split(bootstrapServer), "bootstrap-server", USUAL_BROKER_PORT),
-                commandConfig == null ? Map.of() : propertiesFrom(commandConfig),
-                timeoutMs);
+        List<Server> servers = servers(BootstrapServers.split(bootstrapServer), "bootstrap-server", USUAL_BROKER_PORT);
+        if (group != null) {
+            String connection = "--bootstrap-server " + ShellWord.quote(bootstrapServer)
+                    + (commandConfig == null ? "" : " --command-config " + ShellWord.quote(commandConfig));
+            return new LagCheck(this, json, connection, timeoutMs).run(adminSettings(), group, observeSeconds);
+        }
+        Examination examination =
+                new Examination(servers, commandConfig == null ? Map.of() : propertiesFrom(commandConfig), timeoutMs);
         suitCommand(new HashMap<>());
         Checkup checkup = Checkup.run(examination, steps(examination.security().protocol()), json.messages(out, err));
         json.print(checkup, out);
         return checkup.passed() ? SUCCESS : FAILURE;
     }
 
+    private void checkOptions() {
+        if (timeoutMs < 1 || timeoutMs > MAX_TIMEOUT_MS) {
+            throw new UsageException("--timeout-ms must be from 1 to " + MAX_TIMEOUT_MS);
+        }
+        given().exclude("may-stop", "preflight", "topic", "round-trip", "zookeeper", "timeout-ms");
+        if (mayStop == null && !given().among("wait", "accept-never-safe").isEmpty()) {
+            throw new UsageException("--wait and --accept-never-safe need --may-stop");
+        }
+        given().exclude("group", "may-stop", "preflight", "topic", "round-trip", "zookeeper");
+        if (observeSeconds != null && group == null) {
+            throw new UsageException("--observe needs --group");
+        }
+        if (observeSeconds != null && (observeSeconds < 0 || observeSeconds > LagCheck.MAX_SECONDS)) {
+            throw new UsageException("--observe must be from 0 to " + LagCheck.MAX_SECONDS);
+        }
+    }
+
     private int mayStop() throws IOException, InterruptedException {
         if (waitSeconds < 0) {
             throw new UsageException("--wait must not be negative");
         }
+        return new MayStop(this, json, mayStop, acceptNeverSafe).run(adminSettings(), waitSeconds);
+    }
+
+    private Map<String, String> adminSettings() throws IOException {
         Map<String, String> settings = commandConfig == null ? new HashMap<>() : propertiesFrom(commandConfig);
         settings.put(ClientConfigs.BOOTSTRAP_SERVERS, bootstrapServer);
         settings.putIfAbsent(ClientConfigs.CLIENT_ID, Examination.CLIENT_ID);
         suitCommand(settings);
-        return new MayStop(this, json, mayStop, acceptNeverSafe).run(settings, waitSeconds);
+        return settings;
     }
 
     @Override
     protected int failed(Exception failure) {
         String before = failure instanceof NoSuchFileException ? "--command-config names no file: " : "";
-        err.println(before + failure.getMessage());
-        hint(failure);
+        err.println(before + unwrap(failure).getMessage());
+        hint(unwrap(failure));
         return FAILURE;
     }
 

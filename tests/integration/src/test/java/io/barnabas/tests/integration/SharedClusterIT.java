@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.GroupType;
@@ -377,6 +378,17 @@ class SharedClusterIT {
                 "kafka-console-consumer.sh", "--topic payments --last 40 --until-end --filter offset>=0 --json");
         expect(0, search, "Processed a total of 30 messages");
         assertTrue(search.out().stream().allMatch(line -> line.contains("\"key\":\"committed\"")), search::transcript);
+
+        // A group that has committed each record still lags by the last marker.
+        Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
+        for (int i = 0; i < 3; i++) {
+            TopicPartition partition = new TopicPartition("payments", i);
+            commits.put(
+                    partition, new OffsetAndMetadata(Math.max(0, admin.offset(partition, OffsetSpec.latest()) - 1)));
+        }
+        ClusterAdmin.get(
+                admin.admin().alterConsumerGroupOffsets("billing", commits).all());
+        expect(0, cluster.command("kafka-doctor.sh", "--group billing --json"), "\"kind\":\"ONLY_MARKERS\"");
     }
 
     @Test
