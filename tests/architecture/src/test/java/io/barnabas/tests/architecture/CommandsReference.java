@@ -178,7 +178,9 @@ final class CommandsReference {
         assertFalse(comment.isEmpty(), script + " needs a comment in its second line that says what it does");
         String purpose = comment.stream()
                 .takeWhile(line -> line.length() > 1)
-                .map(line -> line.substring(2).replaceFirst("(?<=: )([\\w-]+\\.sh|--\\w+) .*", "`$0`"))
+                .map(line -> line.substring(2)
+                        .replaceAll("~/\\S*\\w", "`$0`")
+                        .replaceFirst("(?<=: )([\\w-]+\\.sh|--\\w+) .*", "`$0`"))
                 .collect(Collectors.joining(" "));
         return purpose
                 + comment.stream()

@@ -24,13 +24,14 @@ final class Markdown {
                 .collect(Collectors.joining("|", "|", "|\n"));
     }
 
-    /** Plain text, on one line. Options become code, and no other character keeps a meaning in Markdown or HTML. */
+    /** Plain text, on one line. Options and sample URLs become code, and no other character keeps a meaning in Markdown or HTML. */
     static String text(String plain) {
         return plain.strip()
                 .replaceAll("\\s+", " ")
                 .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replaceAll("[\\\\`*\\[]|(?<![A-Za-z0-9])_", "\\\\$0")
+                .replaceAll("\\w+://[\\w:@/.-]*\\w", "`$0`")
                 .replaceAll("(?<![\\w-])--[a-z][a-z0-9]*([.-][a-z0-9]+)*", "`$0`");
     }
 

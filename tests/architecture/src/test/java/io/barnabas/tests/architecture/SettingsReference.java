@@ -1,8 +1,6 @@
 package io.barnabas.tests.architecture;
 
 import static io.barnabas.tests.architecture.Markdown.code;
-import static io.barnabas.tests.architecture.Markdown.row;
-import static io.barnabas.tests.architecture.Markdown.table;
 import static io.barnabas.tests.architecture.Markdown.text;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -89,18 +87,18 @@ final class SettingsReference {
 
     /** Returns the page without its links to guides, which change whenever somebody edits a guide. */
     static String withoutGuides(String page) {
-        return page.replaceAll("(?m)^\\| \\[(`[^`]+`)]\\([^)]+\\)", "| $1");
+        return page.replaceAll("(?m)^- \\[(`[^`]+`)]\\([^)]+\\)", "- $1");
     }
 
     private void addBroker(String heading, ConfigDef... definitions) throws ReflectiveOperationException {
-        addTable(heading);
+        addHeading(heading);
         for (ConfigKey<?> key : keys(definitions)) {
             add(key, brokerUse(key), value(key), valid(key), dynamic(key));
         }
     }
 
     private void addTopic() {
-        addTable("Topic");
+        addHeading("Topic");
         for (ConfigKey<?> key :
                 keys(TopicConfigDef.DEF, SchemaConfigs.TOPIC, DeadLetterConfigs.TOPIC, EncryptedTopicConfigs.TOPIC)) {
             String value = TopicConfigDef.serverKey(key.name())
@@ -111,7 +109,7 @@ final class SettingsReference {
     }
 
     private void addGroup() throws ReflectiveOperationException {
-        addTable("Group");
+        addHeading("Group");
         for (Object each : (List<?>) Internals.get(GroupConfigKey.class, "ALL")) {
             ConfigKey<?> key = (ConfigKey<?>) Internals.get(each, "definition");
             if (Internals.get(each, "brokerKey") instanceof ConfigKey<?> ofBroker) {
@@ -130,7 +128,7 @@ final class SettingsReference {
 
     /** No response of a broker describes a quota, so the descriptions are only in the Javadoc. */
     private void addQuota() throws IOException, ReflectiveOperationException {
-        addTable("Quota");
+        addHeading("Quota");
         String file = "server/broker/src/main/java/" + QuotaKey.class.getName().replace('.', '/') + ".java";
         String source = Files.readString(Sources.top().resolve(file));
         for (QuotaKey key : QuotaKey.values()) {
@@ -138,22 +136,25 @@ final class SettingsReference {
                     .matcher(source);
             assertTrue(javadoc.find(), "QuotaKey." + key.name() + " needs a Javadoc of one line");
             String scope = key.isForIps() ? "For IP addresses." : "For users and client ids.";
-            page.append(
-                    row(code(key), text(javadoc.group(1)) + "<br>" + type(Internals.get(key, "format")) + " " + scope));
+            addItem(code(key), text(javadoc.group(1)), type(Internals.get(key, "format")) + " " + scope);
         }
     }
 
     private void addRegistry() throws ReflectiveOperationException {
-        addTable("Schema registry");
+        addHeading("Schema registry");
         Object all = Internals.call(Class.forName("io.barnabas.registry.config.RegistryKeys"), "all");
         for (ConfigKey<?> key : keys((ConfigDef) all)) {
             add(key, isRefused(key, RegistryConfig::new) ? REFUSED : "", value(key), valid(key));
         }
     }
 
-    /** Names and defaults can be very long, so further columns would leave no room for the description. */
-    private void addTable(String heading) {
-        page.append(table(heading, "setting", "meaning"));
+    private void addHeading(String heading) {
+        page.append("\n## " + heading + "\n\n");
+    }
+
+    /** In a table, the longest name and the longest default would leave no room for the descriptions. */
+    private void addItem(String name, String meaning, String details) {
+        page.append("- " + name + "<br>" + meaning + "<br>" + details + "\n");
     }
 
     private void add(ConfigKey<?> key, String use, String... facts) {
@@ -161,7 +162,7 @@ final class SettingsReference {
                 .filter(fact -> !fact.isEmpty())
                 .map(" "::concat)
                 .collect(Collectors.joining());
-        page.append(row(name(key), (use + " " + text(key.doc())).strip() + "<br>" + type(key.type()) + details));
+        addItem(name(key), (use + " " + text(key.doc())).strip(), type(key.type()) + details);
     }
 
     private static List<ConfigKey<?>> keys(ConfigDef... definitions) {
