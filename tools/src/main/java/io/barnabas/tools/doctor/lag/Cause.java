@@ -34,6 +34,7 @@ record Cause(
         OUT_OF_RANGE("Commit outside the log"),
         QUOTA("Quota"),
         TOO_SLOW("Too slow"),
+        STEADY_LAG("A steady lag"),
         CATCHING_UP("Catching up"),
         CAUSE_UNKNOWN("The cause is not known"),
         LAG_UNKNOWN("The lag is not known");

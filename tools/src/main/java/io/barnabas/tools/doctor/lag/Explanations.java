@@ -308,28 +308,33 @@ final class Explanations {
                 command);
     }
 
-    Cause tooSlow(List<Pace> paces) {
-        Pace sum = Pace.sum(paces);
-        return speed(
-                        Kind.TOO_SLOW,
-                        sum,
-                        sum.fallsBehind()
-                                ? "The lag grows, so the group does not catch up."
-                                : "That is about equal, so the lag stays.")
-                .with("catchUpMs", null);
-    }
-
-    Cause catchingUp(List<Pace> paces) {
-        long catchUpMs = paces.stream().mapToLong(Pace::catchUpMs).max().orElseThrow();
-        return speed(
-                        Kind.CATCHING_UP,
-                        Pace.sum(paces),
-                        "At these rates, it catches up in about " + duration(catchUpMs) + ".")
+    /** @param paces those of the members with this kind of speed */
+    Cause speed(Kind kind, List<Pace> paces) {
+        Pace pace = Pace.sum(paces);
+        Long catchUpMs =
+                kind == Kind.CATCHING_UP ? paces.stream().map(Pace::catchUpMs).reduce(0L, Math::max) : null;
+        String outlook =
+                switch (kind) {
+                    case TOO_SLOW -> "The lag grows, so the group does not catch up.";
+                    case CATCHING_UP -> "At these rates, it catches up in about " + duration(catchUpMs) + ".";
+                    default ->
+                        "That is about equal, so the lag stays. The consumers are at their limit, or they commit with a delay.";
+                };
+        String text = "In " + names(pace.tracks()) + ", producers write "
+                + Quantities.rate(pace.producedPerSec()).replace("/", " records/") + " and the group reads "
+                + Quantities.rate(pace.consumedPerSec()) + ". " + outlook;
+        return cause(
+                        kind,
+                        pace.tracks(),
+                        text,
+                        speedAdvice(pace.tracks()),
+                        command("kafka-consumer-groups.sh", "--describe " + groupOption))
+                .with("producedPerSec", Math.round(pace.producedPerSec() * 100) / 100.0)
+                .with("consumedPerSec", Math.round(pace.consumedPerSec() * 100) / 100.0)
                 .with("catchUpMs", catchUpMs);
     }
 
-    private Cause speed(Kind kind, Pace pace, String outlook) {
-        List<Track> tracks = pace.tracks();
+    private List<String> speedAdvice(List<Track> tracks) {
         List<String> advice = new ArrayList<>();
         addPossibleQuotas(tracks, advice);
         List<Track> still =
@@ -360,12 +365,7 @@ final class Explanations {
                     + ", or add consumers: the group has " + count(members.size(), "member") + " for "
                     + count(owners.size(), "partition") + ".");
         }
-        String text = "In " + names(tracks) + ", producers write "
-                + Quantities.rate(pace.producedPerSec()).replace("/", " records/") + " and the group reads "
-                + Quantities.rate(pace.consumedPerSec()) + ". " + outlook;
-        return cause(kind, tracks, text, advice, command("kafka-consumer-groups.sh", "--describe " + groupOption))
-                .with("producedPerSec", Math.round(pace.producedPerSec() * 100) / 100.0)
-                .with("consumedPerSec", Math.round(pace.consumedPerSec() * 100) / 100.0);
+        return advice;
     }
 
     Cause unknown(List<Track> tracks, Rebalances rebalances) {

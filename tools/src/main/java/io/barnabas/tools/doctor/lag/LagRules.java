@@ -69,7 +69,7 @@ final class LagRules {
             case LAG_UNKNOWN -> hasLasted && cause.partitions().stream().allMatch(this::isUnchanged);
             // Applications that commit without membership often do so rarely, for example at each checkpoint.
             case NO_MEMBERS -> hasLasted && !last.group().simple();
-            case LONG_REBALANCE, STUCK_PARTITION, TOO_SLOW, CATCHING_UP, CAUSE_UNKNOWN -> false;
+            case LONG_REBALANCE, STUCK_PARTITION, TOO_SLOW, STEADY_LAG, CATCHING_UP, CAUSE_UNKNOWN -> false;
         };
     }
 
@@ -248,13 +248,8 @@ final class LagRules {
                 .filter(Objects::nonNull)
                 .toList();
         paces.forEach(pace -> open.removeAll(new HashSet<>(pace.tracks())));
-        Map<Boolean, List<Pace>> byGain =
-                paces.stream().collect(Collectors.partitioningBy(pace -> pace.catchUpMs() != null));
-        if (!byGain.get(false).isEmpty()) {
-            causes.add(explain.tooSlow(byGain.get(false)));
-        }
-        if (!byGain.get(true).isEmpty()) {
-            causes.add(explain.catchingUp(byGain.get(true)));
-        }
+        paces.stream()
+                .collect(Collectors.groupingBy(Pace::kind, TreeMap::new, Collectors.toList()))
+                .forEach((kind, alike) -> causes.add(explain.speed(kind, alike)));
     }
 }

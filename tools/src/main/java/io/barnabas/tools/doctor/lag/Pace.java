@@ -52,15 +52,16 @@ record Pace(List<Track> tracks, double producedPerSec, double consumedPerSec) {
                 paces.stream().mapToDouble(Pace::consumedPerSec).sum());
     }
 
-    boolean fallsBehind() {
-        return producedPerSec > consumedPerSec * TOLERANCE;
+    Cause.Kind kind() {
+        if (producedPerSec > consumedPerSec * TOLERANCE) {
+            return Cause.Kind.TOO_SLOW;
+        }
+        return consumedPerSec > producedPerSec * TOLERANCE ? Cause.Kind.CATCHING_UP : Cause.Kind.STEADY_LAG;
     }
 
-    /** The time until the lag is gone at these rates, or null if it does not shrink. */
-    Long catchUpMs() {
+    /** For a consumer that is catching up: the time until the lag is gone at these rates. */
+    long catchUpMs() {
         long lag = tracks.stream().mapToLong(track -> track.last().lag()).sum();
-        return consumedPerSec > producedPerSec * TOLERANCE
-                ? Math.round(1000 * lag / (consumedPerSec - producedPerSec))
-                : null;
+        return Math.round(1000.0 * lag / (consumedPerSec - producedPerSec));
     }
 }

@@ -190,7 +190,7 @@ class LagRulesTest {
         assertSays("producers write 10 records/s and the group reads 5/s. The lag grows", report);
         assertSays("1 member without a partition", report);
         assertEquals(90_000L, report.causes().get(1).facts().get("catchUpMs"));
-        assertSays("the lag stays", new Scene("a0").behind(10, 10).observe());
+        assertFinds("30 STEADY_LAG[0]", new Scene("a0").behind(10, 10).observe());
     }
 
     @Test
