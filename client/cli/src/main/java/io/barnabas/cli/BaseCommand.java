@@ -104,7 +104,7 @@ public abstract class BaseCommand implements Callable<Integer> {
         if (environment.containsKey(ClusterVariables.SERVER) || environment.containsKey(ClusterVariables.CONFIG)) {
             // As words of the command line, the defaults pass the same checks, and appear in the commands that hints
             // suggest.
-            List<String> words = new ClusterVariables(this, parsed).complete(environment);
+            List<String> words = new ClusterVariables(parsed, this::settingNames, err).complete(environment);
             parsed = commandLine.parseArgs(words.toArray(String[]::new));
         }
         List<CommandLine> commands = parsed.asCommandLineList();

@@ -1,6 +1,7 @@
 package io.barnabas.cli;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -27,16 +28,22 @@ final class ClusterVariables {
     private static final Set<String> NAMING_OPTIONS = Set.of(
             SERVER_OPTION, "--bootstrap-servers", "--bootstrap-controller", "--zookeeper", "--authorizer-properties");
 
-    private final BaseCommand command;
+    private final SettingsReader settings;
+    private final PrintStream err;
     private final UsesCluster use;
     private final ParseResult parsed;
     private final List<OptionSpec> options = new ArrayList<>();
     private final List<String> actions = new ArrayList<>(List.of(UsesCluster.ALWAYS));
 
+    interface SettingsReader {
+        Set<String> namesIn(Path file) throws IOException;
+    }
+
     /** @param parsed the command line as the user typed it */
-    ClusterVariables(BaseCommand command, ParseResult parsed) {
-        this.command = command;
-        this.use = command.getClass().getAnnotation(UsesCluster.class);
+    ClusterVariables(ParseResult parsed, SettingsReader settings, PrintStream err) {
+        this.settings = settings;
+        this.err = err;
+        this.use = parsed.commandSpec().userObject().getClass().getAnnotation(UsesCluster.class);
         this.parsed = parsed;
         for (ParseResult each = parsed; each != null; each = each.subcommand()) {
             actions.add(each.commandSpec().name());
@@ -56,7 +63,7 @@ final class ClusterVariables {
         String doubt = doubtAboutFiles();
         if (doubt != null) {
             if (!server.isEmpty()) {
-                command.err.println("Note: " + SERVER + " is ignored, because " + doubt + ".");
+                err.println("Note: " + SERVER + " is ignored, because " + doubt + ".");
             }
             return words;
         }
@@ -71,7 +78,7 @@ final class ClusterVariables {
         if (!server.isEmpty()) {
             words.addAll(position, List.of(SERVER_OPTION, server));
             if (hasAny(use.changedBy()) && StandardStream.ERR.isTerminal()) {
-                Color.WARNING.println(command.err, "Using the cluster at " + server + ", from " + SERVER + ".");
+                Color.WARNING.println(err, "Using the cluster at " + server + ", from " + SERVER + ".");
             }
         }
         return words;
@@ -97,7 +104,7 @@ final class ClusterVariables {
                 if (Files.exists(path) && !Files.isRegularFile(path)) {
                     // A pipe can be read only once, and the command needs its content.
                     return file + " is not a regular file, and may name another cluster";
-                } else if (command.settingNames(path).contains("bootstrap.servers")) {
+                } else if (settings.namesIn(path).contains("bootstrap.servers")) {
                     return file + " sets bootstrap.servers";
                 }
             } catch (IOException | InvalidPathException e) {

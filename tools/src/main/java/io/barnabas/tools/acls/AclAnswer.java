@@ -1,10 +1,15 @@
 package io.barnabas.tools.acls;
 
 import io.barnabas.acl.AclDecision;
+import io.barnabas.acl.Acls;
+import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.Result;
 import java.io.PrintStream;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The result of {@code --explain}.
@@ -13,6 +18,25 @@ import java.util.Map;
  * @param exceptions the hosts with the opposite decision
  */
 record AclAnswer(AclExplanation question, AclDecision usual, Map<String, AclDecision> exceptions) implements Result {
+    /** A host that no ACL names. */
+    private static final String OTHER_HOST = "";
+
+    /** The answer for most hosts, and for each host with another one. */
+    static AclAnswer to(AclExplanation question, Acls acls) {
+        AclDecision usual = question.decide(acls, OTHER_HOST);
+        Map<String, AclDecision> exceptions = new LinkedHashMap<>();
+        Set<String> hosts = new TreeSet<>();
+        acls.matching(question.relevant()).forEach(acl -> hosts.add(acl.entry().host()));
+        hosts.remove(AccessControlEntry.ANY_HOST);
+        for (String host : hosts) {
+            AclDecision there = question.decide(acls, host);
+            if (there.isAllowed(false) != usual.isAllowed(false)) {
+                exceptions.put(host, there);
+            }
+        }
+        return new AclAnswer(question, usual, exceptions);
+    }
+
     @Override
     public void printText(PrintStream out) {
         out.println(question.principal() + " " + verdict(usual) + " "

@@ -18,7 +18,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +75,7 @@ public final class AclCommand extends AdminTool {
         } else if (!options.explain.isEmpty()) {
             AclExplanation explanation = AclExplanation.parse(options.explain);
             try (AclService acls = connect()) {
-                options.json.print(explanation.answer(Acls.of(acls.describe(explanation.relevant()))), out);
+                options.json.print(AclAnswer.to(explanation, Acls.of(acls.describe(explanation.relevant()))), out);
             }
         } else {
             List<String> principals = AclArguments.principals(options.principals);
@@ -112,7 +111,7 @@ public final class AclCommand extends AdminTool {
         }
         for (Map.Entry<ResourcePattern, Set<AccessControlEntry>> addition : additions.entrySet()) {
             ResourcePattern pattern = addition.getKey();
-            out.println("Adding ACLs for resource `" + pattern + "`: \n " + lines(addition.getValue()) + " \n");
+            out.println("Adding ACLs for resource `" + pattern + "`: \n " + AclList.lines(addition.getValue()) + " \n");
             pattern.warning().ifPresent(warning -> err.println("Warning: " + warning));
             acls.create(addition.getValue().stream()
                     .map(entry -> new AclBinding(pattern, entry))
@@ -126,10 +125,6 @@ public final class AclCommand extends AdminTool {
         }
     }
 
-    static String lines(Collection<AccessControlEntry> entries) {
-        return String.join("\n", entries.stream().map(entry -> "\t" + entry).toList());
-    }
-
     private void remove(AclService acls, Map<ResourcePatternFilter, Set<AccessControlEntry>> removals)
             throws ExecutionException, InterruptedException, IOException {
         for (Map.Entry<ResourcePatternFilter, Set<AccessControlEntry>> removal : removals.entrySet()) {
@@ -137,8 +132,8 @@ public final class AclCommand extends AdminTool {
             Set<AccessControlEntry> entries = removal.getValue();
             String question = entries.isEmpty()
                     ? "Are you sure you want to delete all ACLs for resource filter `" + resource + "`? (y/n)"
-                    : "Are you sure you want to remove ACLs: \n " + lines(entries) + " \n from resource filter `"
-                            + resource + "`? (y/n)";
+                    : "Are you sure you want to remove ACLs: \n " + AclList.lines(entries)
+                            + " \n from resource filter `" + resource + "`? (y/n)";
             if (isConfirmed(question)) {
                 acls.delete(
                         entries.isEmpty()

@@ -4,18 +4,13 @@ import io.barnabas.acl.AclClient;
 import io.barnabas.acl.AclDecision;
 import io.barnabas.acl.Acls;
 import io.barnabas.cli.UsageException;
-import io.barnabas.common.acl.AccessControlEntry;
 import io.barnabas.common.acl.AccessControlEntryFilter;
 import io.barnabas.common.acl.AclBindingFilter;
 import io.barnabas.common.acl.AclOperation;
 import io.barnabas.common.acl.PatternType;
 import io.barnabas.common.acl.ResourcePatternFilter;
 import io.barnabas.common.acl.ResourceType;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Says whether a user may do something, and which ACL decides.
@@ -26,9 +21,6 @@ import java.util.TreeSet;
  * @param name the name of the resource
  */
 record AclExplanation(String principal, AclOperation operation, ResourceType type, String name) {
-    /** A host that no ACL names. */
-    private static final String OTHER_HOST = "";
-
     /** @param words user, operation and resource */
     static AclExplanation parse(List<String> words) {
         String user = words.get(0);
@@ -64,23 +56,7 @@ record AclExplanation(String principal, AclOperation operation, ResourceType typ
                 new ResourcePatternFilter(type, name, PatternType.MATCH), AccessControlEntryFilter.ANY);
     }
 
-    /** The answer for most hosts, and for each host with another one. */
-    AclAnswer answer(Acls acls) {
-        AclDecision usual = decide(acls, OTHER_HOST);
-        Map<String, AclDecision> exceptions = new LinkedHashMap<>();
-        Set<String> hosts = new TreeSet<>();
-        acls.matching(relevant()).forEach(acl -> hosts.add(acl.entry().host()));
-        hosts.remove(AccessControlEntry.ANY_HOST);
-        for (String host : hosts) {
-            AclDecision there = decide(acls, host);
-            if (there.isAllowed(false) != usual.isAllowed(false)) {
-                exceptions.put(host, there);
-            }
-        }
-        return new AclAnswer(this, usual, exceptions);
-    }
-
-    private AclDecision decide(Acls acls, String host) {
+    AclDecision decide(Acls acls, String host) {
         return acls.decide(new AclClient(principal, () -> host), operation, type, name);
     }
 }

@@ -49,7 +49,7 @@ record AclList(Collection<AclBinding> acls, List<String> principals) implements 
             entries.computeIfAbsent(acl.pattern(), pattern -> new ArrayList<>()).add(acl.entry());
         }
         entries.forEach((pattern, ofPattern) ->
-                out.println("Current ACLs for resource `" + pattern + "`: \n " + AclCommand.lines(ofPattern) + " \n"));
+                out.println("Current ACLs for resource `" + pattern + "`: \n " + lines(ofPattern) + " \n"));
     }
 
     @Override
@@ -66,5 +66,9 @@ record AclList(Collection<AclBinding> acls, List<String> principals) implements 
                 .with("host", acl.entry().host())
                 .with("operation", acl.entry().operation().name())
                 .with("permissionType", acl.entry().permissionType().name());
+    }
+
+    static String lines(Collection<AccessControlEntry> entries) {
+        return String.join("\n", entries.stream().map(entry -> "\t" + entry).toList());
     }
 }

@@ -164,7 +164,7 @@ public final class ConfigCommand extends AdminTool {
             out.println(changes.warning());
         }
         List<ConfigEntry> old = describer.entries(type, name, false);
-        ConfigResource resource = new ConfigResource(ConfigDescriber.resourceType(type), name);
+        ConfigResource resource = new ConfigResource(ConfigCommandOptions.resourceType(type), name);
         if (type.equals(ConfigCommandOptions.BROKER_LOGGERS)) {
             List<String> unknown = unknown(changes.deleted(), old);
             unknown.addAll(unknown(changes.added().keySet(), old));

@@ -4,6 +4,7 @@ import io.barnabas.cli.Choices;
 import io.barnabas.cli.GivenOptions;
 import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
+import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.tools.JsonOption;
 import io.barnabas.tools.SharedHelp;
 import java.net.InetAddress;
@@ -338,5 +339,14 @@ final class ConfigCommandOptions {
         EntityTypes() {
             super(TOPICS, GROUPS, BROKERS, BROKER_LOGGERS, USERS, CLIENTS, IPS);
         }
+    }
+
+    static ConfigResource.Type resourceType(String entityType) {
+        return switch (entityType) {
+            case TOPICS -> ConfigResource.Type.TOPIC;
+            case BROKERS -> ConfigResource.Type.BROKER;
+            case GROUPS -> ConfigResource.Type.GROUP;
+            default -> ConfigResource.Type.BROKER_LOGGER;
+        };
     }
 }

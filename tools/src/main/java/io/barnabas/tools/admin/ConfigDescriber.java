@@ -41,15 +41,6 @@ final class ConfigDescriber {
         this.messages = messages;
     }
 
-    static ConfigResource.Type resourceType(String entityType) {
-        return switch (entityType) {
-            case ConfigCommandOptions.TOPICS -> ConfigResource.Type.TOPIC;
-            case ConfigCommandOptions.BROKERS -> ConfigResource.Type.BROKER;
-            case ConfigCommandOptions.GROUPS -> ConfigResource.Type.GROUP;
-            default -> ConfigResource.Type.BROKER_LOGGER;
-        };
-    }
-
     /**
      * Finds the settings of each entity.
      *
@@ -122,7 +113,7 @@ final class ConfigDescriber {
                 throwIfNoBroker(name);
             }
         }
-        ConfigResource resource = new ConfigResource(resourceType(type), name);
+        ConfigResource resource = new ConfigResource(ConfigCommandOptions.resourceType(type), name);
         Config config = admin.describeConfigs(List.of(resource), DescribeConfigsOptions.DEFAULT.includeSynonyms(true))
                 .get(resource)
                 .get();

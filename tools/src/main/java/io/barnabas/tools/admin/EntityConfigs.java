@@ -38,7 +38,7 @@ record EntityConfigs(String type, String name, boolean all, List<ConfigEntry> en
     @Override
     public JsonObject json() {
         return new JsonObject()
-                .with("entityType", ConfigDescriber.resourceType(type).name())
+                .with("entityType", ConfigCommandOptions.resourceType(type).name())
                 .with("name", name.isEmpty() ? null : name)
                 .withEach("configs", entries, entry -> setting(entry.name(), entry.value(), entry.source())
                         .with("sensitive", entry.sensitive())

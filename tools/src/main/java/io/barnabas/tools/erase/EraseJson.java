@@ -60,7 +60,7 @@ final class EraseJson {
     static JsonObject withReplicas(DescribedErasure erasure) {
         return summary(erasure)
                 .with("formerlyTiered", erasure.formerlyTiered())
-                .withEach("replicas", EraseReport.sorted(erasure), each -> replica(erasure, each));
+                .withEach("replicas", ReplicaStates.sorted(erasure), each -> replica(erasure, each));
     }
 
     private static JsonObject replica(DescribedErasure erasure, ErasedReplica replica) {
@@ -69,11 +69,11 @@ final class EraseJson {
                 .with("topic", replica.topic())
                 .with("partition", replica.partition())
                 .with("brokerId", replica.brokerId())
-                .with("state", constant(EraseReport.state(erasure, replica)))
+                .with("state", constant(ReplicaStates.state(erasure, replica)))
                 .withKnown("belowOffset", replica.endOffset())
                 .with("removedRecords", isSigned ? replica.removedRecords() : null)
                 .with("readBytes", isSigned ? replica.readBytes() : null)
                 .withKnown("signedMs", replica.signedMs())
-                .with("problem", !isSigned && erasure.state().equals("open") ? EraseReport.advice(replica) : null);
+                .with("problem", !isSigned && erasure.state().equals("open") ? ReplicaStates.advice(replica) : null);
     }
 }

@@ -17,7 +17,6 @@ import io.barnabas.tools.erase.Preview.Found;
 import io.barnabas.tools.erase.RecordKeys.Key;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +133,9 @@ final class EraseReport extends Report {
             json.put("formerlyTiered", erasure.formerlyTiered());
             json.put("caveat", Erasure.tierCaveat(erasure.formerlyTiered()));
         }
-        json.put("replicas", sorted(erasure).stream().map(EraseReport::json).toList());
+        json.put(
+                "replicas",
+                ReplicaStates.sorted(erasure).stream().map(EraseReport::json).toList());
         // JSON is UTF-8 in any locale.
         out.writeBytes(Json.bytes(json));
         out.println();
@@ -164,25 +165,13 @@ final class EraseReport extends Report {
         verdict(erasure, hasFoundAll);
     }
 
-    static List<ErasedReplica> sorted(DescribedErasure erasure) {
-        return erasure.replicas().stream()
-                .sorted(Comparator.comparing(ErasedReplica::topic)
-                        .thenComparing(ErasedReplica::partition)
-                        .thenComparing(ErasedReplica::brokerId))
-                .toList();
-    }
-
-    static String state(DescribedErasure erasure, ErasedReplica replica) {
-        return !erasure.state().equals("open") && replica.signedMs() < 0 ? "unsigned" : replica.state();
-    }
-
     private void replicas(DescribedErasure erasure) {
         table(
-                sorted(erasure),
+                ReplicaStates.sorted(erasure),
                 List.of(
                         new Column<>("PARTITION", EraseReport::partition),
                         new Column<>("BROKER", each -> String.valueOf(each.brokerId())),
-                        new Column<>("STATE", each -> state(erasure, each)),
+                        new Column<>("STATE", each -> ReplicaStates.state(erasure, each)),
                         new Column<>(
                                 "BELOW-OFFSET", each -> each.endOffset() < 0 ? "-" : String.valueOf(each.endOffset())),
                         new Column<>("REMOVED", each -> each.signedMs() < 0 ? "-" : count(each.removedRecords())),
@@ -213,13 +202,13 @@ final class EraseReport extends Report {
     }
 
     private void verdict(DescribedErasure erasure, boolean hasFoundAll) {
-        List<ErasedReplica> missing = sorted(erasure).stream()
+        List<ErasedReplica> missing = ReplicaStates.sorted(erasure).stream()
                 .filter(each -> !each.state().equals("signed"))
                 .toList();
         String receipts = "Receipts: " + count(erasure.replicas().size() - missing.size()) + " of "
                 + count(erasure.replicas().size()) + ". ";
         if (erasure.state().equals("open")) {
-            sentences("Open", grouped(missing, EraseReport::advice, EraseReport::partition));
+            sentences("Open", grouped(missing, ReplicaStates::advice, EraseReport::partition));
         }
         out.println();
         out.println(receipts
@@ -238,23 +227,6 @@ final class EraseReport extends Report {
         if (!erasure.formerlyTiered().isEmpty()) {
             out.println(Erasure.tierCaveat(erasure.formerlyTiered()));
         }
-    }
-
-    static String advice(ErasedReplica replica) {
-        return "Broker " + replica.brokerId() + " "
-                + switch (replica.state()) {
-                    case "absent" ->
-                        "is absent. Start it: it erases before it serves. If it is gone for good, destroy its disks"
-                                + " and reassign its replicas.";
-                    case "apache" ->
-                        "runs Apache Kafka, which cannot erase. Replace it with Barnabas, or reassign its replicas.";
-                    case "failing" -> "fails, and tries again: " + replica.problem();
-                    default ->
-                        replica.endOffset() < 0
-                                ? "waits for the end offset, which needs a leader that serves and a committed log. If this"
-                                        + " lasts, run kafka-doctor.sh."
-                                : "is still working.";
-                };
     }
 
     /** A line for each reason, which starts with its partitions. */

@@ -212,4 +212,18 @@ final class Cluster {
             default -> otherwise;
         };
     }
+
+    /** The descriptions, sorted by name. It prints nothing unless all of them have arrived. */
+    static Map<String, ConsumerGroupDescription> descriptions(
+            Map<String, CompletableFuture<ConsumerGroupDescription>> asked) throws InterruptedException {
+        Map<String, ConsumerGroupDescription> descriptions = new TreeMap<>();
+        try {
+            for (Map.Entry<String, CompletableFuture<ConsumerGroupDescription>> each : asked.entrySet()) {
+                descriptions.put(each.getKey(), each.getValue().get());
+            }
+        } catch (ExecutionException e) {
+            throw GroupCommandException.ofCall(e.getCause(), DESCRIBE_CALL);
+        }
+        return descriptions;
+    }
 }

@@ -127,8 +127,8 @@ public final class ConsumerGroupCommand extends GroupTool {
         }
         MissingGroups.hints(missing, new GroupLister(cluster.admin())).forEach(this::hint);
         if (!busy.isEmpty()) {
-            for (ConsumerGroupDescription group : GroupDescriber.descriptions(cluster.requestDescriptions(busy))
-                    .values()) {
+            for (ConsumerGroupDescription group :
+                    Cluster.descriptions(cluster.requestDescriptions(busy)).values()) {
                 hint(ConnectedMembers.hint(group));
             }
         }
@@ -143,8 +143,7 @@ public final class ConsumerGroupCommand extends GroupTool {
             MissingGroups.hints(List.of(group), new GroupLister(cluster.admin()))
                     .forEach(this::hint);
         } else if (failure != null && Errors.forException(failure) == Errors.GROUP_SUBSCRIBED_TO_TOPIC) {
-            for (ConsumerGroupDescription described : GroupDescriber.descriptions(
-                            cluster.requestDescriptions(List.of(group)))
+            for (ConsumerGroupDescription described : Cluster.descriptions(cluster.requestDescriptions(List.of(group)))
                     .values()) {
                 hint(ConnectedMembers.hint(described));
             }

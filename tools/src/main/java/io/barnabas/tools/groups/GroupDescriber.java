@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /**
@@ -47,7 +45,7 @@ final class GroupDescriber {
             return;
         }
         for (ConsumerGroupDescription group :
-                descriptions(cluster.requestDescriptions(groups)).values()) {
+                Cluster.descriptions(cluster.requestDescriptions(groups)).values()) {
             announce(group);
             Table<?> table = options.members ? members(group, options.verbose) : state(group, options.verbose);
             found.accept(new DescribedGroup(group, options.members, table));
@@ -57,20 +55,6 @@ final class GroupDescriber {
     /** Those of the groups that do not exist. */
     List<String> missing() {
         return missing;
-    }
-
-    /** The descriptions, sorted by name. It prints nothing unless all of them have arrived. */
-    static Map<String, ConsumerGroupDescription> descriptions(
-            Map<String, CompletableFuture<ConsumerGroupDescription>> asked) throws InterruptedException {
-        Map<String, ConsumerGroupDescription> descriptions = new TreeMap<>();
-        try {
-            for (Map.Entry<String, CompletableFuture<ConsumerGroupDescription>> each : asked.entrySet()) {
-                descriptions.put(each.getKey(), each.getValue().get());
-            }
-        } catch (ExecutionException e) {
-            throw GroupCommandException.ofCall(e.getCause(), Cluster.DESCRIBE_CALL);
-        }
-        return descriptions;
     }
 
     /** Prints the state of a group that has no members or no committed offsets. */

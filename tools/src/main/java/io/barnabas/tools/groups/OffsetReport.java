@@ -61,7 +61,7 @@ record OffsetReport(ConsumerGroupDescription group, List<Row> rows, Map<TopicPar
         Map<String, CompletableFuture<ConsumerGroupDescription>> asked = cluster.requestDescriptions(groups);
         Map<String, CompletableFuture<Map<TopicPartition, OffsetAndMetadata>>> committed =
                 cluster.requestCommitted(asked.keySet());
-        Map<String, ConsumerGroupDescription> descriptions = GroupDescriber.descriptions(asked);
+        Map<String, ConsumerGroupDescription> descriptions = Cluster.descriptions(asked);
         Map<String, List<Row>> rows = new HashMap<>();
         Set<TopicPartition> partitions = new LinkedHashSet<>();
         for (ConsumerGroupDescription group : descriptions.values()) {

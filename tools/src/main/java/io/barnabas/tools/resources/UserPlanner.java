@@ -124,7 +124,7 @@ final class UserPlanner {
                 .with("resourceName", acl.pattern().name())
                 .with("patternType", acl.pattern().patternType().name())
                 .with("operation", acl.entry().operation().name())
-                .with("permission", acl.entry().permissionType().name())
+                .with("permissionType", acl.entry().permissionType().name())
                 .with("host", acl.entry().host());
         return change;
     }

@@ -13,6 +13,7 @@ import io.barnabas.common.Node;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.Result;
+import io.barnabas.tools.transactions.TransactionResults.Open;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,9 +30,6 @@ import java.util.concurrent.ExecutionException;
  */
 final class HangingTransactions {
     private static final int MOST_AT_ONCE = 500;
-
-    /** An open transaction in a partition. */
-    record Open(TopicPartition partition, ProducerState producer) {}
 
     private final Admin admin;
     /** The broker to ask; null to ask the leaders. */

@@ -122,8 +122,11 @@ final class TransactionResults {
         }
     }
 
+    /** An open transaction in a partition. */
+    record Open(TopicPartition partition, ProducerState producer) {}
+
     /** The result of {@code find-hanging}. */
-    record Hanging(List<HangingTransactions.Open> transactions, long nowMs) implements Result {
+    record Hanging(List<Open> transactions, long nowMs) implements Result {
         @Override
         public void printText(PrintStream out) {
             TabbedTable table = new TabbedTable(
@@ -135,7 +138,7 @@ final class TransactionResults {
                     "StartOffset",
                     "LastTimestamp",
                     "Duration(min)");
-            for (HangingTransactions.Open open : transactions) {
+            for (Open open : transactions) {
                 ProducerState producer = open.producer();
                 table.add(
                         open.partition().topic(),

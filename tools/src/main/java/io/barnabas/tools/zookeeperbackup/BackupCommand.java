@@ -171,7 +171,7 @@ public final class BackupCommand extends OfflineTool {
         text.println("Wrote " + count(plan.znodes().size(), "znode") + ". Next steps:");
         text.println("  1. Repair users and ACLs, if the cluster has them.");
         text.println("  2. Start the brokers "
-                + RestorePlan.ids(evidence.inventories().keySet())
+                + Evidence.ids(evidence.inventories().keySet())
                 + ", and run kafka-doctor.sh. A partition waits for all brokers that have its log.");
         text.println("  3. Check the topics' settings: zookeeper-backup.sh --zookeeper "
                 + ShellWord.quote(options.zooKeeper) + " --confirm");
@@ -190,8 +190,8 @@ public final class BackupCommand extends OfflineTool {
                         ? Evidence.time(evidence.backup().header().takenMs())
                         : "none"));
         text.println(
-                "Inventories: brokers " + RestorePlan.ids(evidence.inventories().keySet())
-                        + (evidence.lost().isEmpty() ? "" : " (lost: " + RestorePlan.ids(evidence.lost()) + ")"));
+                "Inventories: brokers " + Evidence.ids(evidence.inventories().keySet())
+                        + (evidence.lost().isEmpty() ? "" : " (lost: " + Evidence.ids(evidence.lost()) + ")"));
         text.println("Plan:        " + count(topics, "topic") + " with " + count(partitions, "partition")
                 + ". Leader epochs and producer ids jump far ahead.");
         for (RestorePlan.Finding kind : RestorePlan.Finding.values()) {

@@ -6,6 +6,7 @@ import io.barnabas.tools.TerseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The validated input of a restore or a rebuild: the backup, and the inventories of the brokers' disks.
@@ -102,7 +104,7 @@ record Evidence(
         missing.removeAll(lost);
         if (!missing.isEmpty()) {
             throw new TerseException(
-                    "These brokers have no inventory: " + RestorePlan.ids(missing) + ".",
+                    "These brokers have no inventory: " + ids(missing) + ".",
                     "take it with --inventory. Only if a broker's disks are gone, or it has left the cluster, declare"
                             + " it with --lost.");
         }
@@ -132,5 +134,10 @@ record Evidence(
 
     static String time(long epochMs) {
         return Instant.ofEpochMilli(epochMs).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    /** Formats broker ids as the options take them. */
+    static String ids(Collection<Integer> brokers) {
+        return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

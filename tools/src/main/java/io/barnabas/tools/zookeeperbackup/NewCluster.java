@@ -69,7 +69,7 @@ public final class NewCluster {
         }
         if (!missing.isEmpty()) {
             throw new TerseException(
-                    "These brokers have no inventory: " + RestorePlan.ids(missing) + ". Nothing was changed.",
+                    "These brokers have no inventory: " + Evidence.ids(missing) + ". Nothing was changed.",
                     "--restore-broker writes the inventory when the broker's logs are complete.");
         }
         RestorePlan saved = new RestorePlan(Backup.NONE);

@@ -238,7 +238,7 @@ final class Reconciliation {
     /** Ends the maintenance of the backup's time. The displaced leaders stay, because the backup's replicas may be reordered. */
     private void undemote(Demotions saved) {
         if (!saved.demoted().isEmpty()) {
-            plan.note(NOT_REPEATED, "The demotion of brokers " + RestorePlan.ids(saved.demoted()) + ".");
+            plan.note(NOT_REPEATED, "The demotion of brokers " + Evidence.ids(saved.demoted()) + ".");
             Demotions ended = new Demotions(new TreeSet<>(), saved.brokers(), saved.displaced());
             plan.put(BalancerZNode.DEMOTIONS, BalancerZNode.encodeDemotions(ended));
         }

@@ -6,14 +6,12 @@ import io.barnabas.coordination.zookeeper.Znode;
 import io.barnabas.tools.JsonObject;
 import io.barnabas.tools.Problem;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The znodes that a restore or a rebuild writes, and the findings that the operator reads before. */
@@ -142,10 +140,5 @@ final class RestorePlan {
         return assignments.keySet().stream().sorted().map(index -> JsonObject.ofPartition(
                         new TopicPartition(topic, index))
                 .with("replicas", assignments.get(index).replicas()));
-    }
-
-    /** Formats broker ids as the options take them. */
-    static String ids(Collection<Integer> brokers) {
-        return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

@@ -241,13 +241,13 @@ final class TopicReconciliation {
             plan.note(
                     NOT_REPEATED,
                     partition,
-                    "The move of " + partition + " to " + RestorePlan.ids(before.targetReplicas()) + ".");
+                    "The move of " + partition + " to " + Evidence.ids(before.targetReplicas()) + ".");
         }
         if (!before.replicas().isEmpty() && !Set.copyOf(brokers).equals(Set.copyOf(before.replicas()))) {
             plan.note(
                     MOVED,
                     partition,
-                    partition + ": " + RestorePlan.ids(brokers) + " instead of " + RestorePlan.ids(before.replicas()));
+                    partition + ": " + Evidence.ids(brokers) + " instead of " + Evidence.ids(before.replicas()));
         }
         LogEnd best = LogEnd.mostComplete(ends).orElseThrow();
         List<Integer> candidates = brokers.stream().filter(holders::contains).toList();
@@ -304,7 +304,7 @@ final class TopicReconciliation {
             awaited = List.copyOf(evidence.lost());
         }
         if (!awaited.isEmpty()) {
-            plan.note(WAITING, partition, partition + " waits for " + RestorePlan.ids(awaited));
+            plan.note(WAITING, partition, partition + " waits for " + Evidence.ids(awaited));
             List<Integer> brokers =
                     Stream.concat(before.stream(), awaited.stream()).distinct().toList();
             return new Placement(brokers, awaited, awaited);

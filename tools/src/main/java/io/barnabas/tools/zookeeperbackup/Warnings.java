@@ -34,13 +34,13 @@ final class Warnings {
                 .filter(broker -> !evidence.isOurs(broker))
                 .toList();
         if (!apache.isEmpty()) {
-            warnings.add("The brokers " + RestorePlan.ids(apache) + " are Apache's, so the inventories alone choose the"
+            warnings.add("The brokers " + Evidence.ids(apache) + " are Apache's, so the inventories alone choose the"
                     + " leaders. If any broker has run since, take them again, or its newer records can be deleted.");
         }
         List<Integer> open = brokers(evidence, settings -> settings.hasAuthorizer() && settings.allowEveryone());
         if (!open.isEmpty()) {
             warnings.add(
-                    "allow.everyone.if.no.acl.found=true on brokers " + RestorePlan.ids(open) + ": EVERY USER MAY READ,"
+                    "allow.everyone.if.no.acl.found=true on brokers " + Evidence.ids(open) + ": EVERY USER MAY READ,"
                             + " WRITE AND DELETE "
                             + (isRestore ? "each topic and group that has no ACL in the backup." : "everything.")
                             + " Add the ACLs before clients can connect.");
@@ -50,7 +50,7 @@ final class Warnings {
                     "Without ACLs, only super.users have access. Brokers that are not among them cannot replicate.");
         }
         if (!evidence.lost().isEmpty()) {
-            warnings.add("Records that only the lost brokers " + RestorePlan.ids(evidence.lost()) + " had are missing."
+            warnings.add("Records that only the lost brokers " + Evidence.ids(evidence.lost()) + " had are missing."
                     + (isRestore ? " Newer topics" : " Topics")
                     + " lack their replicas on those brokers, and can lack their last partitions.");
             warnings.add("Do not start a lost broker with its disks and Apache Kafka: it deletes those records and"

@@ -197,9 +197,9 @@ class ResourcesCommandTest {
                 {"action":"SET_CONFIG","topic":"old","name":"retention.ms","before":"1000","after":"1",\
                 "state":"PLANNED","reason":null,"danger":"A shorter retention deletes records.","file":"a.yaml","line":9},\
                 {"action":"ADD_ACL","principal":"User:alice","resourceType":"TOPIC","resourceName":"old","patternType":"LITERAL",\
-                "operation":"WRITE","permission":"ALLOW","host":"*","state":"PLANNED","reason":null,"danger":null,"file":"a.yaml","line":14},\
+                "operation":"WRITE","permissionType":"ALLOW","host":"*","state":"PLANNED","reason":null,"danger":null,"file":"a.yaml","line":14},\
                 {"action":"REMOVE_ACL","principal":"User:alice","resourceType":"TOPIC","resourceName":"old","patternType":"LITERAL",\
-                "operation":"READ","permission":"ALLOW","host":"*","state":"PLANNED","reason":null,\
+                "operation":"READ","permissionType":"ALLOW","host":"*","state":"PLANNED","reason":null,\
                 "danger":"The user may lose access. A resource without any ACL may be open to all.","file":"a.yaml","line":11},\
                 {"action":"SET_PASSWORD","principal":"User:bob","secret":"bob/password","state":"MANUAL",\
                 "reason":"Add --secret-file bob/password=FILE or --secret-env bob/password=VARIABLE.","danger":null,"file":"a.yaml","line":16}],\

@@ -57,12 +57,6 @@ final class Sampler {
         return call.exceptionally(failure -> null).join();
     }
 
-    /** Returns the error of a call, or {@link Errors#NONE}. */
-    static Errors errorOf(CompletableFuture<?> call) {
-        return call.handle((result, failure) -> failure == null ? Errors.NONE : Errors.forException(failure))
-                .join();
-    }
-
     /** @throws TerseException if the group does not exist, or cannot be described */
     Sample take() throws ExecutionException, InterruptedException {
         ConsumerGroupDescription group = describe();
@@ -83,7 +77,7 @@ final class Sampler {
         Map<TopicPartition, Integer> leaders = new HashMap<>();
         Map<String, Uuid> topicIds = new HashMap<>();
         admin.describeTopics(topics).forEach((name, asked) -> {
-            Errors error = errorOf(asked);
+            Errors error = Throttles.errorOf(asked);
             if (error == Errors.NONE) {
                 topicIds.put(name, asked.join().topicId());
                 addLeaders(asked.join(), leaders, sample);
@@ -144,7 +138,7 @@ final class Sampler {
 
     private ConsumerGroupDescription describe() throws ExecutionException, InterruptedException {
         var asked = admin.describeConsumerGroups(List.of(groupId)).get(groupId);
-        Errors error = errorOf(asked);
+        Errors error = Throttles.errorOf(asked);
         if (error == Errors.GROUP_AUTHORIZATION_FAILED) {
             throw new TerseException(
                     "The check needs the permission Describe on the group '" + groupId + "' and on its topics.",

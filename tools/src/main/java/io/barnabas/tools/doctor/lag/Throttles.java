@@ -66,7 +66,7 @@ final class Throttles {
                 .forEach(broker -> responses.put(broker, admin.privateCalls().describeClients(broker, false, options)));
         latest = new HashMap<>();
         responses.forEach((broker, response) -> {
-            Errors error = Sampler.errorOf(response);
+            Errors error = errorOf(response);
             if (error == Errors.NONE) {
                 failures.remove(broker);
                 response.join().clients().stream()
@@ -86,5 +86,11 @@ final class Throttles {
                         member.consumerId(), new Throttle(client.user(), client.clientId(), client.lastThrottleMs()));
             }
         }
+    }
+
+    /** Returns the error of a call, or {@link Errors#NONE}. */
+    static Errors errorOf(CompletableFuture<?> call) {
+        return call.handle((result, failure) -> failure == null ? Errors.NONE : Errors.forException(failure))
+                .join();
     }
 }
