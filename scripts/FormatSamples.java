@@ -134,6 +134,14 @@ class FormatSamples {
                         new BalancerState.ThrottledReplica(FIRST, 4, true),
                         new BalancerState.ThrottledReplica(FIRST, 1, false))),
                 demotions);
+        Method withFactors = method(BalancerState.Orders.class.getName(), "withFactors");
+        if (withFactors != null) {
+            Object factor = record(
+                    Class.forName(BalancerState.class.getName() + "$Factor"),
+                    Map.of("topicId", TOPIC_ID, "replicas", 3));
+            state = state.withOrders(
+                    (BalancerState.Orders) withFactors.invoke(state.orders(), new TreeMap<>(Map.of("rare", factor))));
+        }
         print(BalancerZNode.LEADER, BalancerZNode.encodeLeader(2));
         print(BalancerZNode.STATE, BalancerZNode.encode(state));
         print(BalancerZNode.DEMOTIONS, BalancerZNode.encodeDemotions(demotions));

@@ -6,6 +6,7 @@ import io.barnabas.feature.balancer.rules.Snapshot;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
@@ -51,6 +52,6 @@ public class PlannerTime {
             partitions.add(new Snapshot.Partition(
                     new TopicPartition("topic-" + i / 50, i % 50), replicas, where, bytes, writeRate, true, Set.of()));
         }
-        return new Snapshot(brokers, partitions);
+        return new Snapshot(brokers, partitions, Set.of(), Map.of());
     }
 }

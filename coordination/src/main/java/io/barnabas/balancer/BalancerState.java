@@ -1,6 +1,8 @@
 package io.barnabas.balancer;
 
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
+import io.barnabas.metadata.TopicImage;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The balancer's persistent state, from which the next balancer continues or cleans up. Moves and throttles are stored before they are
@@ -45,7 +48,7 @@ public record BalancerState(
 
     /** Work that has begun and is not finished. */
     public enum Task {
-        /** No move starts. */
+        /** No move starts, except to change a replication factor. */
         NONE,
         /** Only drained brokers are emptied. */
         DRAIN,
@@ -57,10 +60,39 @@ public record BalancerState(
      * What the balancer has to do.
      *
      * @param throttle bytes per second that a broker copies, on top of the writes to the moving partitions
+     * @param factors the unfinished changes of replication factors, by topic. The balancer works on them whatever the task is
      */
-    public record Orders(Mode mode, boolean paused, Task task, long throttle, SortedSet<Integer> drained) {
+    public record Orders(
+            Mode mode,
+            boolean paused,
+            Task task,
+            long throttle,
+            SortedSet<Integer> drained,
+            SortedMap<String, Factor> factors) {
+        /** Orders that change no replication factor. */
+        public Orders(Mode mode, boolean paused, Task task, long throttle, SortedSet<Integer> drained) {
+            this(mode, paused, task, throttle, drained, Collections.emptySortedMap());
+        }
+
         public Orders withTask(Task newTask) {
-            return new Orders(mode, paused, newTask, throttle, drained);
+            return new Orders(mode, paused, newTask, throttle, drained, factors);
+        }
+
+        public Orders withFactors(SortedMap<String, Factor> newFactors) {
+            return new Orders(mode, paused, task, throttle, drained, newFactors);
+        }
+
+        /** Whether a task or a change of a replication factor is unfinished. */
+        public boolean hasWork() {
+            return task != Task.NONE || !factors.isEmpty();
+        }
+    }
+
+    /** The replication factor that an operator has ordered for a topic. */
+    public record Factor(Uuid topicId, int replicas) {
+        /** Whether the topic is still the one that the operator meant, and not a later one of the same name. */
+        public boolean isFor(@Nullable TopicImage topic) {
+            return topic != null && topic.topicId().equals(topicId);
         }
     }
 

@@ -14,6 +14,9 @@ public enum Goal {
     BYTES,
     /** The brokers lead about the same number of each topic's partitions, and about the same write rate. */
     LEADERS,
-    /** The brokers have replicas in proportion to their capacity. */
+    /**
+     * The brokers have replicas in proportion to their capacity. A move that changes a replication factor has this goal too, because the
+     * first release would take a stored move with an unknown goal for damaged data.
+     */
     REPLICAS
 }

@@ -34,6 +34,16 @@ public record Move(
         return to.stream().filter(broker -> !from.contains(broker)).toList();
     }
 
+    /** Whether it changes the number of replicas. */
+    public boolean changesFactor() {
+        return to.size() != from.size();
+    }
+
+    /** Whether the partition has fewer replicas afterwards. */
+    public boolean lowersFactor() {
+        return to.size() < from.size();
+    }
+
     /** Whether all replicas that stay are in this ISR. Otherwise the reassignment waits for them, perhaps forever. */
     public boolean keepsOnly(List<Integer> isr) {
         return to.stream().filter(from::contains).allMatch(isr::contains);

@@ -1,6 +1,7 @@
 package io.barnabas.coordination.znode;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.BalancerState.Factor;
 import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.BalancerState.Orders;
 import io.barnabas.balancer.BalancerState.Task;
@@ -10,6 +11,7 @@ import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
 import io.barnabas.common.Json;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +39,8 @@ public final class BalancerZNode {
     public static final String DEMOTIONS = PARENT + "/demotions";
 
     private static final int VERSION = 1;
+    /** The first release ignores this field: it finishes the running moves, and forgets the rest of the change. */
+    private static final String FACTORS = "replication_factors";
 
     private BalancerZNode() {}
 
@@ -55,6 +59,13 @@ public final class BalancerZNode {
         json.put("task", BalancerState.nameOf(orders.task()));
         json.put("throttle", orders.throttle());
         json.put("drained", List.copyOf(orders.drained()));
+        if (!orders.factors().isEmpty()) {
+            json.put(
+                    FACTORS,
+                    orders.factors().entrySet().stream()
+                            .map(each -> encode(each.getKey(), each.getValue()))
+                            .toList());
+        }
         json.put("moves", state.moves().stream().map(BalancerZNode::encode).toList());
         List<Map<String, Object>> rates = new ArrayList<>();
         state.throttleRates()
@@ -67,7 +78,7 @@ public final class BalancerZNode {
     }
 
     /**
-     * Returns a stored state without its task and its moves, and paused. The throttles stay in it, so that the balancer removes them.
+     * Returns a stored state without its task, its new replication factors and its moves, and paused. The throttles stay in it, so that the balancer removes them.
      *
      * @throws IllegalArgumentException if the data is invalid
      */
@@ -76,7 +87,15 @@ public final class BalancerZNode {
         json.put("paused", true);
         json.put("task", BalancerState.nameOf(Task.NONE));
         json.put("moves", List.of());
+        json.remove(FACTORS);
         return Json.bytes(json);
+    }
+
+    private static Map<String, Object> encode(String topic, Factor factor) {
+        Map<String, Object> json =
+                object("topic", topic, "topic_id", factor.topicId().toString());
+        json.put("replicas", factor.replicas());
+        return json;
     }
 
     private static Map<String, Object> encode(Move move) {
@@ -125,12 +144,18 @@ public final class BalancerZNode {
      */
     public static BalancerState decode(byte @Nullable [] data) {
         Fields fields = Fields.ofBarnabas(STATE, data);
+        SortedMap<String, Factor> factors = new TreeMap<>();
+        for (Fields each : fields.objects(FACTORS)) {
+            factors.put(
+                    each.text("topic"), new Factor(Uuid.fromString(each.text("topic_id")), each.integer("replicas")));
+        }
         Orders orders = new Orders(
                 constant(fields, "mode", Mode.class),
                 fields.flag("paused"),
                 constant(fields, "task", Task.class),
                 fields.number("throttle"),
-                new TreeSet<>(fields.integers("drained")));
+                new TreeSet<>(fields.integers("drained")),
+                factors);
         SortedSet<ThrottledReplica> replicas = new TreeSet<>();
         for (boolean leader : List.of(true, false)) {
             for (Fields each : fields.objects(leader ? "throttled_leaders" : "throttled_followers")) {

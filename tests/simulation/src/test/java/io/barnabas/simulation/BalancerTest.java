@@ -177,7 +177,7 @@ class BalancerTest {
     }
 
     /** Returns the response of the broker that runs the balancer. */
-    private static DescribeBalancerResponseData dryRun(SimulatedCluster cluster, DescribeBalancerRequestData request) {
+    static DescribeBalancerResponseData dryRun(SimulatedCluster cluster, DescribeBalancerRequestData request) {
         SimProcess operator = new SimProcess("operator", 11);
         BrokerClient brokers = new BrokerClient(
                 (id, endPoint, clientId) -> new SimLink(cluster.network(), operator, id, clientId, () -> {}),

@@ -220,7 +220,7 @@ final class Reconciliation {
         backup.data(BalancerZNode.STATE).ifPresent(data -> {
             BalancerState state = BalancerZNode.decode(data);
             if (state.orders().mode() == BalancerState.Mode.ON
-                    || state.orders().task() != BalancerState.Task.NONE
+                    || state.orders().hasWork()
                     || !state.orders().drained().isEmpty()
                     || !state.moves().isEmpty()) {
                 plan.note(NOT_REPEATED, "The balancer's moves. It is paused until kafka-balance.sh --resume.");

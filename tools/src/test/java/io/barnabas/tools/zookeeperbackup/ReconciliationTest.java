@@ -417,7 +417,9 @@ class ReconciliationTest extends RestorePlanFixture {
         BalancerState initial = BalancerState.INITIAL;
         save(
                 BalancerZNode.STATE,
-                BalancerZNode.encode(initial.withOrders(initial.orders().withTask(BalancerState.Task.DRAIN))));
+                BalancerZNode.encode(initial.withOrders(initial.orders()
+                        .withTask(BalancerState.Task.DRAIN)
+                        .withFactors(new TreeMap<>(Map.of("t", new BalancerState.Factor(ID, 1)))))));
         disk(1);
 
         plan();
@@ -428,7 +430,7 @@ class ReconciliationTest extends RestorePlanFixture {
         assertFalse(has(ErasureZNode.keysPath(ID)));
         BalancerState.Orders orders =
                 BalancerZNode.decode(data(BalancerZNode.STATE)).orders();
-        assertTrue(orders.paused() && orders.task() == BalancerState.Task.NONE);
+        assertTrue(orders.paused() && !orders.hasWork());
         assertEquals(2, plan.findings(Finding.NOT_REPEATED).size());
     }
 

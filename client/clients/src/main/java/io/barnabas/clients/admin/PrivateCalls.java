@@ -73,8 +73,13 @@ public final class PrivateCalls {
 
     /** Describes the balancer, and plans if {@code maxMoves} is above 0. */
     public CompletableFuture<DescribeBalancerResponseData> describeBalancer(int maxMoves, CallOptions options) {
-        ApiMessage request =
-                new DescribeBalancerRequestData().setPlan(maxMoves > 0).setMaxMoves(maxMoves);
+        return describeBalancer(
+                new DescribeBalancerRequestData().setPlan(maxMoves > 0).setMaxMoves(maxMoves), options);
+    }
+
+    /** Describes the balancer, or what a change would do. INVALID_REQUEST refuses that change. */
+    public CompletableFuture<DescribeBalancerResponseData> describeBalancer(
+            DescribeBalancerRequestData request, CallOptions options) {
         return new Search<DescribeBalancerResponseData>(
                         "The balancer",
                         new RequestSpec(

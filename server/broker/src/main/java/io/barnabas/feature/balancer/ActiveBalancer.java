@@ -1,6 +1,7 @@
 package io.barnabas.feature.balancer;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.BalancerState.Factor;
 import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.BalancerState.Orders;
 import io.barnabas.balancer.BalancerState.Task;
@@ -14,6 +15,7 @@ import io.barnabas.common.concurrent.Loop;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerFactor;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.coordination.CoordinationException;
@@ -27,8 +29,11 @@ import io.barnabas.server.config.keys.LogRetentionConfigs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -148,7 +153,7 @@ final class ActiveBalancer {
     }
 
     private boolean isWorking() {
-        return !stored.orders().paused() && stored.orders().task() != Task.NONE;
+        return !stored.orders().paused() && stored.orders().hasWork();
     }
 
     private boolean wantsPlans() {
@@ -165,7 +170,7 @@ final class ActiveBalancer {
         }
         planning = true;
         int changesBefore = changes;
-        measure()
+        measure(stored.orders())
                 .thenCompose(survey ->
                         job(() -> changes == changesBefore ? adopt(survey) : CompletableFuture.completedFuture(null)))
                 .whenComplete((nothing, thrown) -> {
@@ -177,10 +182,15 @@ final class ActiveBalancer {
                 });
     }
 
-    private CompletableFuture<ClusterSurvey> measure() {
-        return rates.measure()
-                .thenCompose(logDirs -> ClusterSurvey.take(
-                        parts, logDirs, rates, runner, stored.orders().drained()));
+    private CompletableFuture<ClusterSurvey> measure(Orders orders) {
+        return rates.measure().thenCompose(logDirs -> ClusterSurvey.take(parts, logDirs, rates, runner, orders));
+    }
+
+    /** Surveys the cluster without the wait for new write rates, which the check of a request does not need. */
+    private CompletableFuture<ClusterSurvey> survey(Orders orders) {
+        return parts.calls()
+                .allLogDirs()
+                .thenCompose(logDirs -> ClusterSurvey.take(parts, logDirs, rates, runner, orders));
     }
 
     private BalancePlan plan(ClusterSurvey survey, Set<Goal> goals) {
@@ -197,8 +207,15 @@ final class ActiveBalancer {
         return Planner.plan(survey.snapshot(), new Planner.Options(goals, minBytes, isBegun()));
     }
 
-    private static Set<Goal> goalsOf(Task task) {
-        return task == Task.DRAIN ? EnumSet.of(Goal.DRAIN) : EnumSet.allOf(Goal.class);
+    private static Set<Goal> goalsOf(Orders orders) {
+        if (orders.task() == Task.DRAIN) {
+            return EnumSet.of(Goal.DRAIN);
+        }
+        return balances(orders) ? EnumSet.allOf(Goal.class) : EnumSet.noneOf(Goal.class);
+    }
+
+    private static boolean balances(Orders orders) {
+        return orders.task() == Task.BALANCE || orders.mode() == Mode.ON;
     }
 
     private boolean isBegun() {
@@ -207,28 +224,42 @@ final class ActiveBalancer {
 
     /** Plans, and begins or ends the task. A task that misses a goal waits for as long as time may help. */
     private CompletableFuture<Void> adopt(ClusterSurvey survey) {
-        Task task = stored.orders().task();
-        BalancePlan plan = plan(survey, goalsOf(task));
-        begun = isBegun() && !survey.obstacles().isEmpty();
+        Orders orders = stored.orders();
+        Task task = orders.task();
+        BalancePlan plan = plan(survey, goalsOf(orders));
+        obstacles = survey.obstacles(balances(orders));
+        begun = isBegun() && !obstacles.isEmpty();
         notes = DescribeBalancerMessages.notesOf(survey, plan);
         // kafka-balance.sh checks the result of a task with a plan, which must not be older than this one.
         preview = null;
-        obstacles = survey.obstacles();
         runner.enqueue(plan.moves(), survey);
         planned = !plan.moves().isEmpty() || runner.isMoving();
-        boolean waits = task != Task.NONE && !plan.notes().isEmpty() && !obstacles.isEmpty();
-        nextPlanMs = loop.nowMs() + (waits && !planned ? Math.min(RETRY_MS, intervalMs) : intervalMs);
-        Task next = task == Task.NONE && !plan.moves().isEmpty() ? Task.BALANCE : planned || waits ? task : Task.NONE;
+        // The mode on plans again anyway. Its task must not wait for brokers that have caught up, because a drain ends
+        // with that task.
+        boolean waits = task != Task.NONE
+                && !plan.notes().isEmpty()
+                && !survey.obstacles(task == Task.BALANCE && orders.mode() != Mode.ON)
+                        .isEmpty();
+        Set<String> moving = new HashSet<>(survey.movingTopics());
+        plan.moves().forEach(move -> moving.add(move.partition().topic()));
+        SortedMap<String, Factor> factors =
+                survey.factors().unfinished(moving, !survey.obstacles(false).isEmpty());
+        nextPlanMs = loop.nowMs()
+                + ((waits || !factors.isEmpty()) && !planned ? Math.min(RETRY_MS, intervalMs) : intervalMs);
+        boolean begins =
+                task == Task.NONE && orders.mode() == Mode.ON && !plan.moves().isEmpty();
+        Orders next = orders.withTask(begins ? Task.BALANCE : planned || waits ? task : Task.NONE)
+                .withFactors(factors);
         if (!plan.moves().isEmpty()) {
             long bytes = plan.moves().stream().mapToLong(Move::bytes).sum();
             LOG.info(
                     "The balancer has planned {} moves of {} bytes",
                     plan.moves().size(),
                     bytes);
-        } else if (next != task) {
+        } else if (orders.hasWork() && !next.hasWork()) {
             LOG.info("The balancer has finished. {}", String.join(" ", notes));
         }
-        return stored.change(state -> state.withOrders(state.orders().withTask(next)));
+        return stored.change(state -> state.withOrders(next));
     }
 
     /** Records a failure and clears the queue, which may be wrong by now. A new plan follows after a backoff. */
@@ -265,13 +296,48 @@ final class ActiveBalancer {
             throw new ApiException(Errors.REQUEST_TIMED_OUT, "Too many changes of the balancer are waiting.");
         }
         return job(() -> {
-                    Orders next = OrderChanges.apply(stored.orders(), request);
+                    Orders next = ordersAfter(request);
                     Demotions demotions = OrderChanges.apply(
                             stored.demotions(), request, parts.calls().metadata());
-                    return throwIfUndrainable(request.drain(), next).thenCompose(nothing -> obey(next, demotions));
+                    return throwIfUndrainable(request.drain(), next)
+                            .thenCompose(nothing -> request.topics().isEmpty()
+                                    ? CompletableFuture.completedFuture(null)
+                                    : survey(onlyFactors(next, request.topics()))
+                                            .thenAccept(ActiveBalancer::throwIfNotResizable))
+                            .thenCompose(nothing -> obey(next, demotions));
                 })
                 .thenCompose(nothing -> readOperatorRates())
                 .thenApply(OperatorRates::sentences);
+    }
+
+    private Orders ordersAfter(AlterBalancerRequestData request) {
+        Orders next = OrderChanges.apply(stored.orders(), request);
+        return next.withFactors(
+                OrderChanges.apply(next.factors(), request, parts.calls().metadata()));
+    }
+
+    /** The orders without any work but the new replication factors of these topics. */
+    private static Orders onlyFactors(Orders orders, List<String> topics) {
+        SortedMap<String, Factor> factors = new TreeMap<>(orders.factors());
+        factors.keySet().retainAll(new HashSet<>(topics));
+        return new Orders(Mode.SUGGEST, orders.paused(), Task.NONE, orders.throttle(), orders.drained(), factors);
+    }
+
+    private static void throwIfNotResizable(ClusterSurvey survey) {
+        survey.factors()
+                .refusal()
+                .or(() -> Planner.whyNotResizable(survey.snapshot()).map(why -> why + absentBrokers(survey.snapshot())))
+                .ifPresent(why -> {
+                    throw OrderChanges.refusal(why);
+                });
+    }
+
+    /** Sentences about the brokers whose room is unknown. A refused request may succeed when they are back. */
+    private static String absentBrokers(Snapshot snapshot) {
+        return snapshot.brokers().stream()
+                .filter(each -> !each.alive() && !each.drained())
+                .map(each -> " Broker " + each.id() + " is down or does not answer.")
+                .collect(Collectors.joining());
     }
 
     private CompletableFuture<OperatorRates> readOperatorRates() {
@@ -282,10 +348,8 @@ final class ActiveBalancer {
         if (broker == OrderChanges.NO_BROKER) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletableFuture<ClusterSurvey> surveyed = parts.calls()
-                .allLogDirs()
-                .thenCompose(logDirs -> ClusterSurvey.take(parts, logDirs, rates, runner, next.drained()));
-        return surveyed.thenAccept(survey -> throwIfUndrainable(broker, survey.snapshot(), TopicPartition::toString));
+        return survey(next)
+                .thenAccept(survey -> throwIfUndrainable(broker, survey.snapshot(), TopicPartition::toString));
     }
 
     private void throwIfUndrainable(int broker, Snapshot snapshot, Function<TopicPartition, String> subject) {
@@ -296,12 +360,7 @@ final class ActiveBalancer {
             throw OrderChanges.unknownBroker(broker);
         }
         Planner.whyUndrainable(snapshot, subject).ifPresent(why -> {
-            // Their room is unknown, so the same drain may succeed when they are back.
-            String absent = snapshot.brokers().stream()
-                    .filter(each -> !each.alive() && !each.drained())
-                    .map(each -> " Broker " + each.id() + " is down or does not answer.")
-                    .collect(Collectors.joining());
-            throw OrderChanges.refusal("Broker " + broker + " cannot be drained. " + why + absent);
+            throw OrderChanges.refusal("Broker " + broker + " cannot be drained. " + why + absentBrokers(snapshot));
         });
     }
 
@@ -310,7 +369,10 @@ final class ActiveBalancer {
         boolean demotionsChange = !demotions.equals(stored.demotions());
         return stored.change(state -> state.withOrders(next).withDemotions(demotions))
                 .thenRun(() -> {
-                    if (next.task() != before.task() || !next.drained().equals(before.drained()) || demotionsChange) {
+                    if (next.task() != before.task()
+                            || !next.drained().equals(before.drained())
+                            || !next.factors().equals(before.factors())
+                            || demotionsChange) {
                         runner.clearQueue();
                         notes = List.of();
                     }
@@ -336,8 +398,8 @@ final class ActiveBalancer {
         }
         CompletableFuture<Preview> shared = preview;
         if (shared == null) {
-            CompletableFuture<Preview> made =
-                    measure().thenApply(survey -> Preview.of(survey, plan(survey, EnumSet.allOf(Goal.class))));
+            CompletableFuture<Preview> made = measure(stored.orders())
+                    .thenApply(survey -> Preview.of(survey, plan(survey, EnumSet.allOf(Goal.class)), true));
             made.whenComplete((result, thrown) -> loop.schedule(
                     () -> preview = preview == made ? null : preview, thrown == null ? PREVIEW_LIFE_MS : 0));
             preview = made;
@@ -357,30 +419,34 @@ final class ActiveBalancer {
 
     /** The moves that a change would start, and why they would wait. */
     private CompletableFuture<DescribeBalancerResponseData> dryRun(DescribeBalancerRequestData request) {
-        Orders next = OrderChanges.apply(
-                stored.orders(),
-                new AlterBalancerRequestData()
-                        .setExecute(request.execute())
-                        .setResume(request.resume())
-                        .setDrain(request.drain())
-                        .setUndrain(request.undrain()));
+        Orders all = ordersAfter(new AlterBalancerRequestData()
+                .setExecute(request.execute())
+                .setResume(request.resume())
+                .setDrain(request.drain())
+                .setUndrain(request.undrain())
+                .setTopics(request.topics())
+                .setReplicationFactor(request.replicationFactor()));
+        boolean ofFactor = !request.topics().isEmpty();
+        Orders next = ofFactor ? onlyFactors(all, request.topics()) : all;
         CompletableFuture<DescribeBalancerResponseData> response;
-        if (next.task() == Task.NONE && next.mode() != Mode.ON) {
+        if (!ofFactor && !next.hasWork() && next.mode() != Mode.ON) {
             response = report(Preview.EMPTY, 0);
         } else if (dryRuns >= MAX_DRY_RUNS) {
             throw new ApiException(
                     Errors.REQUEST_TIMED_OUT,
                     "Other previews are waiting for the balancer. Try again in some seconds.");
         } else {
-            CompletableFuture<ClusterSurvey> surveyed = rates.measure()
-                    .thenCompose(logDirs -> ClusterSurvey.take(parts, logDirs, rates, runner, next.drained()));
+            CompletableFuture<ClusterSurvey> surveyed = measure(next);
             dryRuns++;
             response = surveyed.whenComplete((survey, thrown) -> dryRuns--).thenCompose(survey -> {
                 if (request.drain() != OrderChanges.NO_BROKER) {
                     // The console shows the refusal to users who may not see every topic.
                     throwIfUndrainable(request.drain(), survey.snapshot(), name -> "A partition");
                 }
-                return report(Preview.of(survey, plan(survey, goalsOf(next.task()))), request.maxMoves());
+                if (ofFactor) {
+                    throwIfNotResizable(survey);
+                }
+                return report(Preview.of(survey, plan(survey, goalsOf(next)), balances(next)), request.maxMoves());
             });
         }
         return response.thenApply(report -> report.setWaiting(report.waiting().stream()
@@ -394,12 +460,17 @@ final class ActiveBalancer {
 
     private DescribeBalancerResponseData status(OperatorRates overrides) {
         Orders orders = stored.orders();
-        boolean endsMoves = orders.task() == Task.NONE && runner.isMoving();
         DescribeBalancerResponseData status = new DescribeBalancerResponseData()
                 .setBalancerId(parts.brokerId())
                 .setMode(BalancerState.nameOf(orders.mode()))
                 .setPaused(orders.paused())
-                .setTask(BalancerState.nameOf(endsMoves ? Task.BALANCE : orders.task()))
+                .setTask(task(orders))
+                .setFactors(orders.factors().entrySet().stream()
+                        .map(each -> new BalancerFactor()
+                                .setTopic(each.getKey())
+                                .setReplicationFactor(each.getValue().replicas()))
+                        .toList())
+                .setSupportsReplicationFactor(true)
                 .setThrottle(orders.throttle())
                 .setOverrides(overrides.sentences())
                 .setDrained(List.copyOf(orders.drained()))
@@ -408,6 +479,14 @@ final class ActiveBalancer {
                 .setWaiting(waiting())
                 .setNotes(notes);
         return DescribeBalancerMessages.addProgress(status, runner, overrides, loop.nowMs());
+    }
+
+    private String task(Orders orders) {
+        if (orders.task() == Task.NONE && orders.hasWork()) {
+            return "replication-factor";
+        }
+        boolean endsMoves = orders.task() == Task.NONE && runner.isMoving();
+        return BalancerState.nameOf(endsMoves ? Task.BALANCE : orders.task());
     }
 
     private List<String> waiting() {

@@ -58,7 +58,8 @@ public final class BalancerHandlers {
             return new AlterBalancerResponseData()
                     .setBalancerId(balancer.leader())
                     .setOverrides(overrides)
-                    .setSupportsDemotion(true);
+                    .setSupportsDemotion(true)
+                    .setSupportsReplicationFactor(true);
         });
     }
 

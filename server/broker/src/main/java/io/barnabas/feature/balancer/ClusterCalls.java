@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -103,9 +102,9 @@ final class ClusterCalls implements AutoCloseable {
         return logDirs(metadata().brokers().keySet(), null);
     }
 
-    /** Finds the live brokers that describe one of their settings as {@code false}. Those that do not describe it are left out. */
-    CompletableFuture<Set<Integer>> brokersWithout(String setting) {
-        Set<Integer> found = new TreeSet<>();
+    /** The value of a setting on each live broker. Those that do not describe it are left out. */
+    CompletableFuture<Map<Integer, String>> brokerSetting(String setting) {
+        Map<Integer, String> found = new TreeMap<>();
         List<CompletableFuture<?>> responses = new ArrayList<>();
         for (int id : metadata().brokers().keySet()) {
             ApiMessage request = new DescribeConfigsRequestData()
@@ -116,8 +115,7 @@ final class ClusterCalls implements AutoCloseable {
             responses.add(this.<DescribeConfigsResponseData>send(id, request, 4)
                     .thenAccept(response -> response.results().stream()
                             .flatMap(result -> result.configs().stream())
-                            .filter(config -> "false".equals(config.value()))
-                            .forEach(config -> found.add(id))));
+                            .forEach(config -> found.put(id, config.value()))));
         }
         return Futures.allSettled(responses).thenApply(nothing -> found);
     }

@@ -2,6 +2,7 @@ package io.barnabas.feature.balancer;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.balancer.BalancerState.Orders;
 import io.barnabas.balancer.Demotions;
 import io.barnabas.balancer.Move;
 import io.barnabas.common.TopicPartition;
@@ -15,9 +16,11 @@ import io.barnabas.metadata.ReplicaAssignment;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +47,12 @@ final class ClusterSurvey {
     private final Map<Hold, Integer> held = new EnumMap<>(Hold.class);
     private final List<String> obstacles = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    /** The brokers that have restarted and caught up, each with the sentence about its wait. */
+    private final SortedMap<Integer, String> caughtUp = new TreeMap<>();
+
+    private final Set<String> movingTopics = new HashSet<>();
     private int leaderless;
+    private @Nullable FactorReview factors;
 
     /** Why a partition cannot move for now. */
     private enum Hold {
@@ -89,17 +97,20 @@ final class ClusterSurvey {
 
     /** Surveys the cluster, with the write rates that were measured last. The future fails if the controller does not respond. */
     static CompletableFuture<ClusterSurvey> take(
-            BalancerParts parts, Map<Integer, LogDirs> logDirs, WriteRates rates, Own own, Set<Integer> drained) {
+            BalancerParts parts, Map<Integer, LogDirs> logDirs, WriteRates rates, Own own, Orders orders) {
         // First, so that a broker that does not respond does not make the other facts old.
-        return TierLimits.find(parts.calls(), parts.configs(), parts.loop())
-                .thenCompose(tierLimits -> measure(parts, logDirs, drained, tierLimits))
+        CompletableFuture<TierLimits> tiers = TierLimits.find(parts.calls(), parts.configs(), parts.loop());
+        return MinIsrLimits.find(parts, orders.factors().keySet()).thenCompose(minIsrs -> tiers.thenCompose(
+                        tierLimits -> measure(parts, logDirs, orders.drained(), tierLimits))
                 .thenApply(survey -> {
                     survey.image.forEachTopic(topic -> topic.partitions()
                             .forEach(each -> survey.add(
                                     new TopicPartition(topic.name(), each.partitionIndex()), each, rates, own)));
-                    survey.finish(parts.restarts(), rates, own.demotions());
+                    survey.factors = new FactorReview(orders, survey.image, minIsrs, survey.partitions);
+                    survey.finish(
+                            parts.restarts(), rates, own, !orders.factors().isEmpty());
                     return survey;
-                });
+                }));
     }
 
     private static CompletableFuture<ClusterSurvey> measure(
@@ -111,6 +122,19 @@ final class ClusterSurvey {
                             .limits(image.topicNames(), image.brokers().keySet()))
                     .thenApply(limits -> new ClusterSurvey(image, reassignments, logDirs, drained, limits, tierLimits));
         });
+    }
+
+    /** The brokers with a replica that is out of sync. The copies of the balancer's own moves do not count. */
+    static Set<Integer> lagging(MetadataImage image, Own own) {
+        Set<Integer> lagging = new TreeSet<>();
+        image.forEachTopic(topic -> topic.partitions().forEach(partition -> {
+            if (partition.isr().size() < partition.replicas().size()) {
+                Move move = own.running(new TopicPartition(topic.name(), partition.partitionIndex()));
+                (move == null ? partition.replicas() : move.from())
+                        .stream().filter(id -> !partition.isr().contains(id)).forEach(lagging::add);
+            }
+        }));
+        return lagging;
     }
 
     /**
@@ -143,6 +167,9 @@ final class ClusterSurvey {
         if (move == null && reassignment != null) {
             reassignment.addingReplicas().forEach(id -> operatorsCopies.merge(id, 1, Integer::sum));
         }
+        if (move != null || moving) {
+            movingTopics.add(name.topic());
+        }
         boolean movable = move == null && isMovable(partition, moving, own.avoids(name));
         brokerIds.addAll(replicas);
         partitions.add(new Snapshot.Partition(
@@ -171,11 +198,25 @@ final class ClusterSurvey {
         return hold == null;
     }
 
-    private void finish(Restarts restarts, WriteRates rates, Demotions demotions) {
+    private void finish(Restarts restarts, WriteRates rates, Own own, boolean changesFactors) {
         brokerIds.addAll(image.brokers().keySet());
         brokerIds.addAll(drained);
         logDirs.forEach(this::addStrays);
-        brokerIds.forEach(id -> addBroker(id, restarts.remainingMs(id), demotions));
+        Set<Integer> lagging = lagging(image, own);
+        Demotions demotions = own.demotions();
+        for (int id : brokerIds) {
+            boolean inMaintenance =
+                    demotions.demoted().contains(id) || demotions.returning().contains(id);
+            addBroker(id, restarts.remainingMs(id), lagging.contains(id), inMaintenance);
+            if (demotions.demoted().contains(id) && !drained.contains(id)) {
+                notes.add("Broker " + id + " is demoted. It gives and gets no replicas until it is undemoted.");
+            }
+            if (changesFactors && inMaintenance && !drained.contains(id)) {
+                obstacles.add(
+                        "Replication factors that depend on broker " + id + " change when it has its leadership back.");
+            }
+        }
+        factors().explain(obstacles, notes);
         held.forEach((hold, count) -> obstacles.add(hold.sentence + count + "."));
         if (leaderless > 0) {
             notes.add("Partitions without a leader cannot move: " + leaderless + ".");
@@ -190,28 +231,30 @@ final class ClusterSurvey {
         }
     }
 
-    private void addBroker(int id, long graceMs, Demotions demotions) {
+    private void addBroker(int id, long graceMs, boolean lags, boolean inMaintenance) {
         BrokerRegistration registration = image.brokers().get(id);
         LogDirs described = logDirs.get(id);
         boolean silent = registration != null && described == null;
         if (silent) {
             obstacles.add("Broker " + id + " does not answer.");
         } else if (graceMs > 0 && !drained.contains(id)) {
-            obstacles.add("Broker " + id + (registration == null ? " has stopped" : " has restarted")
-                    + ", and is left alone for another " + (graceMs + MINUTE_MS - 1) / MINUTE_MS + " min.");
+            String wait = "Broker " + id + (registration == null ? " has stopped" : " has restarted")
+                    + ", and is left alone for another " + (graceMs + MINUTE_MS - 1) / MINUTE_MS + " min.";
+            if (registration == null || inMaintenance) {
+                obstacles.add(wait);
+            } else if (lags) {
+                obstacles.add(wait + " Drains and new replication factors wait only until it has caught up.");
+            } else {
+                caughtUp.put(id, wait);
+            }
         } else if (registration == null && !drained.contains(id)) {
             notes.add("Broker " + id + " is down. Its partitions stay as they are until it returns or is drained.");
         }
         if (silent || graceMs > 0) {
             restarting.add(id);
         }
-        boolean demoted = demotions.demoted().contains(id);
-        if (demoted && !drained.contains(id)) {
-            notes.add("Broker " + id + " is demoted. It gives and gets no replicas until it is undemoted.");
-        }
         // A plan must neither hand it leaders, nor share out those that it is going to get back.
-        boolean leftAlone =
-                restarting.contains(id) || demoted || demotions.returning().contains(id);
+        boolean leftAlone = restarting.contains(id) || inMaintenance;
         List<Snapshot.LogDir> dirs = new ArrayList<>();
         if (described != null) {
             described.dirs().forEach((path, dir) -> dirs.add(logDir(new Location(id, path), dir)));
@@ -273,7 +316,16 @@ final class ClusterSurvey {
     }
 
     Snapshot snapshot() {
-        return new Snapshot(brokers, partitions);
+        return new Snapshot(brokers, partitions, caughtUp.keySet(), factors().allowed());
+    }
+
+    /** The topics with running moves. The snapshot counts these moves as finished, but they may still be cancelled. */
+    Set<String> movingTopics() {
+        return movingTopics;
+    }
+
+    FactorReview factors() {
+        return requireNonNull(factors);
     }
 
     /** The log directories by broker, without the brokers that have not responded. */
@@ -290,9 +342,15 @@ final class ClusterSurvey {
         return operatorsCopies;
     }
 
-    /** Sentences about what limits the plan and passes with time. */
-    List<String> obstacles() {
-        return obstacles;
+    /**
+     * Sentences about what limits the plan and passes with time.
+     *
+     * @param balances whether the plan also evens out the load, which waits for restarted brokers although they have caught up
+     */
+    List<String> obstacles(boolean balances) {
+        return balances
+                ? Stream.concat(caughtUp.values().stream(), obstacles.stream()).toList()
+                : obstacles;
     }
 
     void addNote(String sentence) {

@@ -49,11 +49,11 @@ final class DescribeBalancerMessages {
     record Preview(List<Move> moves, List<String> notes, List<String> obstacles, List<BalancerBroker> brokers) {
         static final Preview EMPTY = new Preview(List.of(), List.of(), List.of(), List.of());
 
-        static Preview of(ClusterSurvey survey, BalancePlan plan) {
+        static Preview of(ClusterSurvey survey, BalancePlan plan, boolean balances) {
             return new Preview(
                     plan.moves(),
                     notesOf(survey, plan),
-                    survey.obstacles(),
+                    survey.obstacles(balances),
                     survey.snapshot().brokers().stream()
                             .map(each -> broker(each, survey, plan))
                             .toList());

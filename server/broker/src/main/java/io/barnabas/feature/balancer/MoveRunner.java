@@ -2,6 +2,7 @@ package io.barnabas.feature.balancer;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.balancer.BalancerState.Factor;
 import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.Demotions;
 import io.barnabas.balancer.Goal;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +48,7 @@ final class MoveRunner implements ClusterSurvey.Own {
 
     private static final long AFTER_REFUSAL_MS = 60_000;
 
+    private final BalancerParts parts;
     private final StoredState stored;
     private final ClusterCalls calls;
     private final Loop loop;
@@ -66,6 +69,7 @@ final class MoveRunner implements ClusterSurvey.Own {
     private @Nullable Long relievedMs;
 
     MoveRunner(BalancerParts parts, StoredState stored, WriteRates rates) {
+        this.parts = parts;
         this.stored = stored;
         this.calls = parts.calls();
         this.loop = parts.loop();
@@ -192,7 +196,7 @@ final class MoveRunner implements ClusterSurvey.Own {
     }
 
     /** Whether a planned move may still start. The plan may be a minute old, and was made from metadata that lags behind the store. */
-    private boolean isSafe(Move move, @Nullable PartitionImage state) {
+    private boolean isSafe(Move move, @Nullable PartitionImage state, IntPredicate hasCaughtUp) {
         Set<Integer> live = calls.metadata().brokers().keySet();
         Set<Integer> drained = stored.orders().drained();
         if (state == null
@@ -201,7 +205,7 @@ final class MoveRunner implements ClusterSurvey.Own {
                 || !ClusterSurvey.isHealthy(state, live, drained)
                 || !move.keepsOnly(state.isr())
                 || !live.containsAll(move.to())
-                || !Racks.isAsSafe(racks(move.from()), racks(move.to()))
+                || !(move.changesFactor() ? isOrdered(move) : Racks.isAsSafe(racks(move.from()), racks(move.to())))
                 || !Collections.disjoint(move.copies().keySet(), drained)) {
             return false;
         }
@@ -210,8 +214,21 @@ final class MoveRunner implements ClusterSurvey.Own {
         if (!move.from().get(0).equals(move.to().get(0))) {
             changed.addAll(List.of(move.from().get(0), move.to().get(0)));
         }
+        boolean requested = move.goal() == Goal.DRAIN || move.changesFactor();
         return changed.stream()
-                .allMatch(id -> drained.contains(id) || (live.contains(id) && restarts.remainingMs(id) == 0));
+                .allMatch(id -> drained.contains(id)
+                        || (live.contains(id)
+                                ? restarts.remainingMs(id) == 0 || (requested && hasCaughtUp.test(id))
+                                : move.lowersFactor() && restarts.isDown(id)));
+    }
+
+    /** Whether the replication factor after a move is still the one that is ordered for its topic. */
+    private boolean isOrdered(Move move) {
+        String topic = move.partition().topic();
+        Factor factor = stored.orders().factors().get(topic);
+        return factor != null
+                && factor.replicas() == move.to().size()
+                && factor.isFor(calls.metadata().topic(topic));
     }
 
     /** The racks of live brokers. The plan does not know that of a broker that has returned since. */
@@ -241,6 +258,8 @@ final class MoveRunner implements ClusterSurvey.Own {
         private final List<RunningMove> starts = new ArrayList<>();
         private final List<RunningMove> cancels = new ArrayList<>();
         private final Set<TopicPartition> elections = new TreeSet<>();
+        /** It takes a look at all partitions, so it is only found out if a move involves a broker that has restarted. */
+        private @Nullable Set<Integer> lagging;
 
         Round(Map<TopicPartition, PartitionImage> states, Map<Integer, LogDirs> logDirs) {
             this.states = states;
@@ -260,9 +279,17 @@ final class MoveRunner implements ClusterSurvey.Own {
                     .thenCompose(nothing -> throttles.reconcile(MoveRunner.this::writeRate, reassigned))
                     .thenCompose(changed -> loop.delay(changed && !starts.isEmpty() ? THROTTLE_LEAD_MS : 0))
                     .thenCompose(nothing -> moveBetweenDirs())
+                    .thenCompose(nothing -> keepMinIsr())
                     .thenCompose(nothing -> reassign())
                     .thenCompose(nothing -> calls.electPreferred(elections))
                     .thenApply(nothing -> ended || !candidates.isEmpty() || !elections.isEmpty());
+        }
+
+        private boolean hasCaughtUp(int broker) {
+            if (lagging == null) {
+                lagging = ClusterSurvey.lagging(calls.metadata(), MoveRunner.this);
+            }
+            return !lagging.contains(broker);
         }
 
         private void follow(RunningMove run) {
@@ -303,7 +330,7 @@ final class MoveRunner implements ClusterSurvey.Own {
         private void admit(Move move) {
             TopicPartition name = move.partition();
             if (running.containsKey(name)
-                    || !isSafe(move, states.get(name))
+                    || !isSafe(move, states.get(name), this::hasCaughtUp)
                     || !areTargetsUp(move)
                     || logDirs.values().stream().anyMatch(dirs -> dirs.futures().containsKey(name))) {
                 drop(move, 0);
@@ -379,6 +406,26 @@ final class MoveRunner implements ClusterSurvey.Own {
         }
 
         /**
+         * Ends the moves that would leave fewer replicas than min.insync.replicas, which may have risen since the plan. Counting replicas
+         * is enough: Apache's controller and ours remove a replica only at a moment when all that stay are in sync.
+         */
+        private CompletableFuture<Void> keepMinIsr() {
+            List<RunningMove> lowering =
+                    starts.stream().filter(run -> run.move.lowersFactor()).toList();
+            Set<String> topics = new TreeSet<>();
+            lowering.forEach(run -> topics.add(run.move.partition().topic()));
+            return MinIsrLimits.find(parts, topics).thenAccept(minIsrs -> {
+                for (RunningMove run : lowering) {
+                    if (!minIsrs.allow(
+                            run.move.partition().topic(), run.move.to().size())) {
+                        starts.remove(run);
+                        end(run, "min.insync.replicas is too high or unknown", 0);
+                    }
+                }
+            });
+        }
+
+        /**
          * Starts and cancels reassignments. Kafka's protocol replaces a reassignment unconditionally. So this reads the partitions again
          * just before the request, which leaves an operator's request only one round trip to collide. The read also fails if another broker
          * has been elected.
@@ -393,7 +440,7 @@ final class MoveRunner implements ClusterSurvey.Own {
             return stored.read(partitions).thenCompose(latest -> {
                 Map<TopicPartition, List<Integer>> targets = new TreeMap<>();
                 for (RunningMove run : starts) {
-                    if (isSafe(run.move, latest.get(run.move.partition()))) {
+                    if (isSafe(run.move, latest.get(run.move.partition()), this::hasCaughtUp)) {
                         targets.put(run.move.partition(), run.move.to());
                     } else {
                         end(run, "the partition or its brokers have changed", 0);

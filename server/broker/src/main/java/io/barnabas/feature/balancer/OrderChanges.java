@@ -3,6 +3,7 @@ package io.barnabas.feature.balancer;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.balancer.BalancerState;
+import io.barnabas.balancer.BalancerState.Factor;
 import io.barnabas.balancer.BalancerState.Mode;
 import io.barnabas.balancer.BalancerState.Orders;
 import io.barnabas.balancer.BalancerState.Task;
@@ -11,8 +12,12 @@ import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.metadata.MetadataImage;
+import io.barnabas.metadata.TopicImage;
+import java.util.Collections;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Applies an AlterBalancer request to the balancer's orders and demotions. Each request can be repeated without harm. */
@@ -23,6 +28,9 @@ final class OrderChanges {
     private static final long SAME_THROTTLE = -1;
     private static final long MIN_THROTTLE = 1_000;
     private static final long MAX_THROTTLE = 1_000_000_000_000L;
+
+    /** The most topics whose replication factor changes at a time. With the longest names, the stored state stays below 1 MB. */
+    private static final int MAX_FACTORS = 2_000;
 
     private OrderChanges() {}
 
@@ -47,7 +55,41 @@ final class OrderChanges {
                 request.pause() || (before.paused() && !request.resume()),
                 task(before, mode, request, drained),
                 request.throttle() == SAME_THROTTLE ? before.throttle() : request.throttle(),
-                drained);
+                drained,
+                mode == Mode.OFF ? Collections.emptySortedMap() : before.factors());
+    }
+
+    /**
+     * Returns the replication factors after a request.
+     *
+     * @throws ApiException INVALID_REQUEST
+     */
+    static SortedMap<String, Factor> apply(
+            SortedMap<String, Factor> before, AlterBalancerRequestData request, MetadataImage metadata) {
+        int factor = request.replicationFactor();
+        if (request.topics().isEmpty() ? factor != 0 : factor < 1) {
+            throw refusal("A change of the replication factor needs a topic, and a factor of 1 or more.");
+        }
+        SortedMap<String, Factor> factors = new TreeMap<>(before);
+        for (String name : request.topics()) {
+            TopicImage topic = metadata.topic(name);
+            if (topic == null) {
+                throw refusal("There is no topic " + name + ".");
+            }
+            // The metadata counts the replicas that a reassignment is adding, so only the ISR shows that they are
+            // there.
+            if (before.containsKey(name)
+                    || topic.partitions().stream()
+                            .anyMatch(each -> each.replicas().size() != factor
+                                    || each.isr().size() != factor)) {
+                factors.put(name, new Factor(topic.topicId(), factor));
+            }
+            if (factors.size() > MAX_FACTORS) {
+                throw refusal("At most " + MAX_FACTORS
+                        + " topics can change their replication factor at a time. Choose fewer topics.");
+            }
+        }
+        return factors;
     }
 
     /**
@@ -95,7 +137,10 @@ final class OrderChanges {
         if (request.pause() && request.resume()) {
             throw refusal(OPPOSITES);
         }
-        if (mode == Mode.OFF && (request.execute() || request.drain() != NO_BROKER)) {
+        if (mode == Mode.OFF
+                && (request.execute()
+                        || request.drain() != NO_BROKER
+                        || !request.topics().isEmpty())) {
             throw refusal("The balancer is off. Set the mode suggest or on first.");
         }
     }

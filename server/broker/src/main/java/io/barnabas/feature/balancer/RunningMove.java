@@ -136,7 +136,7 @@ final class RunningMove {
         }
         return Optional.of(target)
                 .filter(stored.isr()::containsAll)
-                .filter(kept -> Racks.isAsSafe(racks.apply(move.from()), racks.apply(kept)));
+                .filter(kept -> move.lowersFactor() || Racks.isAsSafe(racks.apply(move.from()), racks.apply(kept)));
     }
 
     /** Whether the new preferred leader still has to be elected. A reassignment keeps a leader that stays a replica. */

@@ -8,6 +8,7 @@ import io.barnabas.metadata.ConfigEntity;
 import io.barnabas.metadata.Tiering;
 import io.barnabas.storage.tier.MetadataRecords;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +27,10 @@ record TierLimits(Set<String> topics, Set<Integer> brokers) {
         if (calls.metadata().topic(MetadataRecords.TOPIC) == null) {
             return completedFuture(NONE);
         }
-        return calls.brokersWithout(Tiering.BROKER_SETTING)
+        return calls.brokerSetting(Tiering.BROKER_SETTING)
+                .thenApply(values -> values.keySet().stream()
+                        .filter(id -> "false".equals(values.get(id)))
+                        .collect(Collectors.toCollection(TreeSet::new)))
                 .thenCompose(brokers -> brokers.isEmpty()
                         ? completedFuture(NONE)
                         : loop.adopt(configs.readAll(ConfigEntity.TOPICS)).thenApply(all -> {

@@ -43,6 +43,7 @@ public final class SimOperator extends SimClient {
     private final Random random;
     private int balancerId;
     private int drained = -1;
+    private List<String> topics = List.of();
 
     /** A broker that does not exist, so that the balancer has no reason to name it. */
     private int otherBroker = 100;
@@ -65,8 +66,9 @@ public final class SimOperator extends SimClient {
         this.random = queue.random();
     }
 
-    /** Sets throttles that the balancer would also set, before it has started. */
+    /** Sets throttles that the balancer would also set, before it has started. The topic's replication factor changes later. */
     public void prepare(String topic) {
+        topics = List.of(topic);
         configure(
                 anyBroker(),
                 TOPIC,
@@ -128,7 +130,7 @@ public final class SimOperator extends SimClient {
 
     private void control() {
         AlterBalancerRequestData request = new AlterBalancerRequestData();
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(15)) {
             case 0 -> request.setMode("off");
             case 1 -> request.setMode("suggest");
             case 2 -> request.setPause(true);
@@ -139,6 +141,7 @@ public final class SimOperator extends SimClient {
             }
             case 8 -> request.setUndrain(random.nextBoolean() ? drained : anyBroker());
             case 9 -> request.setThrottle(1_000L << random.nextInt(5));
+            case 10, 11, 12 -> request.setTopics(topics).setReplicationFactor(2 + random.nextInt(2));
             default -> request.setMode("on").setResume(true);
         }
         alter(request);

@@ -50,6 +50,9 @@ public final class BalancerRules extends Invariant {
     private final Map<Setting, Set<String>> operatorsValues = new HashMap<>();
     private final List<Setting> deletions = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
+    /** Each topic with each replication factor that was ever ordered for it. A request may arrive after its order has ended. */
+    private final Set<Map.Entry<String, Integer>> orderedFactors = new HashSet<>();
+
     private long haltedNs = Long.MAX_VALUE;
     private BalancerState stored = BalancerState.INITIAL;
     private BiConsumer<Integer, TopicPartition> listener = (broker, partition) -> {};
@@ -167,6 +170,7 @@ public final class BalancerRules extends Invariant {
         }
         boolean halted = state.orders().paused() || state.orders().mode() == BalancerState.Mode.OFF;
         haltedNs = halted ? Math.min(haltedNs, queue.nowNs()) : Long.MAX_VALUE;
+        state.orders().factors().forEach((topic, factor) -> orderedFactors.add(Map.entry(topic, factor.replicas())));
         drainedNs.keySet().retainAll(state.orders().drained());
         state.orders().drained().forEach(broker -> drainedNs.putIfAbsent(broker, queue.nowNs()));
         for (Move move : state.moves()) {
@@ -250,8 +254,13 @@ public final class BalancerRules extends Invariant {
         List<Integer> known = from.stream()
                 .filter(id -> !drainedNs.containsKey(id) || existedBefore(BrokerIdZNode.path(id), knownNs))
                 .toList();
-        if (to.size() < from.size() || racks(to) < racks(known)) {
-            violated(move + ", which has fewer replicas or racks");
+        if (to.size() != from.size() && orderedFactors.contains(Map.entry(partition.topic(), to.size()))) {
+            count(to.size() < from.size() ? "lowered replication factors" : "raised replication factors");
+            if (!from.containsAll(to) && !to.containsAll(from)) {
+                violated(move + ", which is more than a change of the replication factor");
+            }
+        } else if (to.size() != from.size() || racks(to) < racks(known)) {
+            violated(move + ", which has another number of replicas, or fewer racks");
         }
         for (int id : to) {
             if (!from.contains(id) && drainedNs.getOrDefault(id, knownNs) < knownNs) {

@@ -4,6 +4,7 @@ import io.barnabas.balancer.Goal;
 import io.barnabas.balancer.Move;
 import io.barnabas.feature.balancer.rules.BalancePlan.Load;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -70,6 +71,8 @@ final class Placement {
         long writeRate;
         int leaders;
 
+        private boolean caughtUp;
+
         private Host(int number, Snapshot.Broker broker, int rack, Map<String, Volume> shared) {
             this.number = number;
             this.broker = broker;
@@ -98,6 +101,16 @@ final class Placement {
         /** Whether it may give and get replicas and leaders to even out the load. */
         boolean isSteady() {
             return broker.alive() && !broker.restarting() && !broker.drained() && !disks.isEmpty();
+        }
+
+        /** Whether it is left alone for now, and is expected to take part again. */
+        boolean isAwaited() {
+            return broker.restarting() && !caughtUp && !broker.drained();
+        }
+
+        /** Whether it may get a replica that an operator has asked for, with a drain or a higher replication factor. */
+        boolean isReady() {
+            return broker.alive() && !isAwaited() && !broker.drained() && !disks.isEmpty();
         }
 
         /** Its bytes as if it had the mean capacity. */
@@ -201,11 +214,14 @@ final class Placement {
         final long writeRate;
         private final boolean unrestricted;
         /** The brokers of its replicas, the preferred leader first. */
-        final Host[] hosts;
+        Host[] hosts;
 
         Topic topic = Topic.SINGLE;
 
-        private final @Nullable Disk[] disks;
+        private @Nullable Disk[] disks;
+        /** Whether this plan changes its number of replicas. It then gets no other change, so that the move only adds or only removes. */
+        private boolean resized;
+
         private int rank;
         private @Nullable Goal goal;
         private String reason = "";
@@ -234,7 +250,11 @@ final class Placement {
                     return false;
                 }
             }
-            return unrestricted || origin.movable();
+            return isMovable();
+        }
+
+        boolean isMovable() {
+            return !resized && (unrestricted || origin.movable());
         }
 
         boolean isOn(Host host) {
@@ -247,7 +267,7 @@ final class Placement {
         }
 
         /** The number of its replicas in a rack, without the one on this broker. */
-        int inRack(int rack, Host except) {
+        int inRack(int rack, @Nullable Host except) {
             int count = 0;
             for (Host host : hosts) {
                 count += host != except && host.rack == rack ? 1 : 0;
@@ -312,6 +332,7 @@ final class Placement {
                             volumes));
         }
         hosts = List.copyOf(new TreeMap<>(byId).values());
+        hosts.forEach(host -> host.caughtUp = snapshot.caughtUp().contains(host.broker.id()));
         snapshot.partitions().forEach(partition -> byName.add(new Part(partition, byId)));
         byName.sort(Comparator.comparing(part -> part.origin.name()));
         parts.addAll(byName);
@@ -350,7 +371,35 @@ final class Placement {
         part.explain(goal, reason);
     }
 
-    /** Takes back all changes of a partition. */
+    /** Adds a replica, at the end of the list. */
+    void add(Part part, Disk disk) {
+        int index = part.hosts.length;
+        part.hosts = Arrays.copyOf(part.hosts, index + 1);
+        part.disks = Arrays.copyOf(part.disks, index + 1);
+        enter(part, index, disk.host, disk);
+    }
+
+    /** Removes a replica. The others keep their order. */
+    void remove(Part part, Host host) {
+        int index = part.indexOf(host);
+        if (index == 0) {
+            swap(part, ++index);
+        }
+        leave(part, index);
+        int rest = part.hosts.length - 1;
+        System.arraycopy(part.hosts, index + 1, part.hosts, index, rest - index);
+        System.arraycopy(part.disks, index + 1, part.disks, index, rest - index);
+        part.hosts = Arrays.copyOf(part.hosts, rest);
+        part.disks = Arrays.copyOf(part.disks, rest);
+    }
+
+    /** Makes the replicas that were added or removed the partition's move. */
+    void finishResizing(Part part) {
+        part.resized = true;
+        part.explain(Goal.REPLICAS, "its replication factor becomes " + part.hosts.length);
+    }
+
+    /** Takes back all moves of a partition's replicas. */
     void restore(Part part) {
         Map<Integer, Host> byId = new HashMap<>();
         hosts.forEach(host -> byId.put(host.broker.id(), host));
@@ -363,25 +412,37 @@ final class Placement {
 
     /** Makes another of its replicas the preferred leader. */
     void lead(Part part, Host leader, String reason) {
-        int other = part.indexOf(leader);
+        swap(part, part.indexOf(leader));
+        part.explain(Goal.LEADERS, reason);
+    }
+
+    /** Exchanges the preferred leader with another replica. */
+    private static void swap(Part part, int other) {
         Host previous = part.hosts[0];
         Disk previousDisk = part.disks[0];
         count(part, 0, -1);
         count(part, other, -1);
-        part.hosts[0] = leader;
+        part.hosts[0] = part.hosts[other];
         part.disks[0] = part.disks[other];
         part.hosts[other] = previous;
         part.disks[other] = previousDisk;
         count(part, 0, 1);
         count(part, other, 1);
-        part.explain(Goal.LEADERS, reason);
     }
 
     private static void put(Part part, int index, Host host, @Nullable Disk disk) {
+        leave(part, index);
+        enter(part, index, host, disk);
+    }
+
+    private static void leave(Part part, int index) {
         List<Part> left = part.hosts[index].parts;
         left.remove(Collections.binarySearch(left, part, BY_RANK));
-        host.parts.add(-Collections.binarySearch(host.parts, part, BY_RANK) - 1, part);
         count(part, index, -1);
+    }
+
+    private static void enter(Part part, int index, Host host, @Nullable Disk disk) {
+        host.parts.add(-Collections.binarySearch(host.parts, part, BY_RANK) - 1, part);
         part.hosts[index] = host;
         part.disks[index] = disk;
         count(part, index, 1);
@@ -430,7 +491,9 @@ final class Placement {
             List<Integer> to =
                     Stream.of(part.hosts).map(host -> host.broker.id()).toList();
             SortedMap<Integer, String> copies = copies(part);
-            if (!copies.isEmpty() || !to.get(0).equals(origin.replicas().get(0))) {
+            if (part.resized
+                    || !copies.isEmpty()
+                    || !to.get(0).equals(origin.replicas().get(0))) {
                 moves.add(new Move(
                         origin.name(),
                         origin.replicas(),

@@ -78,7 +78,7 @@ public final class Planner {
      * Plans the moves for a snapshot. The same arguments give the same plan, in whatever order the snapshot lists brokers and partitions.
      */
     public static BalancePlan plan(Snapshot snapshot, Options options) {
-        return new Planner(snapshot, options).plan();
+        return new Planner(snapshot, options).plan(snapshot.factors());
     }
 
     /**
@@ -87,6 +87,24 @@ public final class Planner {
      * @param subject names the partition
      */
     public static Optional<String> whyUndrainable(Snapshot snapshot, Function<TopicPartition, String> subject) {
+        Placement placement = atRest(snapshot);
+        if (placement.steadyHosts().isEmpty()) {
+            return Optional.of("No broker would be left.");
+        }
+        Repairs repairs = new Repairs(placement, new Volumes(placement).ceiling());
+        repairs.drain();
+        return repairs.drainObstacles(subject).findFirst();
+    }
+
+    /** Says in a sentence why a partition cannot get its new replication factor, if that is so. What passes with time is no reason. */
+    public static Optional<String> whyNotResizable(Snapshot snapshot) {
+        Resizer resizer = new Resizer(atRest(snapshot), snapshot.factors());
+        resizer.resize();
+        return resizer.obstacles(TopicPartition::toString).findFirst();
+    }
+
+    /** The cluster as if no broker were restarting, and every partition could move. */
+    private static Placement atRest(Snapshot snapshot) {
         Placement placement = new Placement(new Snapshot(
                 snapshot.brokers().stream()
                         .map(each -> new Snapshot.Broker(
@@ -101,18 +119,18 @@ public final class Planner {
                                 each.writeRate(),
                                 true,
                                 each.barred()))
-                        .toList()));
-        if (placement.steadyHosts().isEmpty()) {
-            return Optional.of("No broker would be left.");
-        }
+                        .toList(),
+                Set.of(),
+                snapshot.factors()));
         Capacities.assign(placement.hosts);
-        Repairs repairs = new Repairs(placement, new Volumes(placement).ceiling());
-        repairs.drain();
-        return repairs.drainObstacles(subject).findFirst();
+        return placement;
     }
 
-    private BalancePlan plan() {
+    private BalancePlan plan(Map<String, Integer> factors) {
         Map<Integer, BalancePlan.Load> before = placement.loads();
+        // First, so that no other goal copies a replica that is going to be removed.
+        Resizer resizer = new Resizer(placement, factors);
+        resizer.resize();
         boolean changed = true;
         for (int pass = 0; changed && pass < MAX_PASSES; pass++) {
             changed = false;
@@ -127,9 +145,11 @@ public final class Planner {
         List<Move> moves = placement.moves();
         moves.sort(Comparator.comparingInt(
                 move -> move.goal().ordinal() + (move.copies().isEmpty() ? 0 : GOALS)));
-        List<String> notes = Stream.of(Goal.values())
-                .filter(options.goals()::contains)
-                .flatMap(this::notes)
+        List<String> notes = Stream.concat(
+                        resizer.notes(),
+                        Stream.of(Goal.values())
+                                .filter(options.goals()::contains)
+                                .flatMap(this::notes))
                 .limit(MAX_NOTES)
                 .toList();
         return new BalancePlan(moves, notes, before, placement.loads());

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** Moves the replicas that are where they must not be: on a drained broker, or in a rack with too many others. */
 final class Repairs {
     private final Placement placement;
-    private final List<Host> steady;
-    private final List<Host> restarting;
+    private final List<Host> ready;
+    private final List<Host> awaited;
     private final double ceiling;
     /** A tenth of the mean size of a replica. Smaller replicas go where the fewest replicas are, larger ones where the fewest bytes are. */
     private final long smallBytes;
@@ -31,10 +31,8 @@ final class Repairs {
      */
     Repairs(Placement placement, double ceiling) {
         this.placement = placement;
-        this.steady = placement.steadyHosts();
-        this.restarting = placement.hosts.stream()
-                .filter(host -> host.broker.restarting() && !host.broker.drained())
-                .toList();
+        this.ready = placement.hosts.stream().filter(Host::isReady).toList();
+        this.awaited = placement.hosts.stream().filter(Host::isAwaited).toList();
         this.ceiling = ceiling;
         this.smallBytes = (long) placement.parts.stream()
                         .mapToLong(part -> part.bytes)
@@ -59,8 +57,7 @@ final class Repairs {
     }
 
     private static boolean mayDrain(Part part) {
-        return part.origin.movable()
-                && Stream.of(part.hosts).allMatch(host -> host.broker.alive() || host.broker.drained());
+        return part.isMovable() && Stream.of(part.hosts).allMatch(host -> host.broker.alive() || host.broker.drained());
     }
 
     private boolean drain(Part part) {
@@ -86,11 +83,21 @@ final class Repairs {
      */
     private boolean mayTake(Host to, Part part, Host from) {
         boolean mayLoseRack = from.broker.rack() == null && to.broker.rack() != null;
-        return part.isMoveAllowed(from, to)
-                && !(mayLoseRack
-                        && restarting.stream()
-                                .anyMatch(host ->
-                                        !part.isOn(host) && part.inRack(host.rack, from) < part.inRack(to.rack, from)));
+        return part.isMoveAllowed(from, to) && !(mayLoseRack && awaitsBetterRack(to, part, from));
+    }
+
+    private boolean awaitsBetterRack(Host to, Part part, @Nullable Host from) {
+        return awaited.stream()
+                .anyMatch(host -> !part.isOn(host) && part.inRack(host.rack, from) < part.inRack(to.rack, from));
+    }
+
+    /** Picks the disk for one more replica. Null if there is none, or if a restarting broker may offer a better rack. */
+    @Nullable
+    Disk targetOfNewReplica(Part part) {
+        Disk disk = target(part, null, host -> !part.isOn(host) && !part.isBarredFrom(host));
+        return disk == null || (disk.host.broker.rack() != null && awaitsBetterRack(disk.host, part, null))
+                ? null
+                : disk;
     }
 
     /**
@@ -110,11 +117,11 @@ final class Repairs {
     }
 
     private String obstacle(Part part, Host from) {
-        if (steady.size() < part.hosts.length) {
-            return "it has " + part.hosts.length + " replicas, and " + steady.size() + " of the brokers can take one";
+        if (ready.size() < part.hosts.length) {
+            return "it has " + part.hosts.length + " replicas, and " + ready.size() + " of the brokers can take one";
         }
-        if (steady.stream().anyMatch(host -> mayTake(host, part, from))) {
-            boolean shared = steady.stream()
+        if (ready.stream().anyMatch(host -> mayTake(host, part, from))) {
+            boolean shared = ready.stream()
                     .flatMap(host -> host.disks.stream())
                     .anyMatch(disk -> disk.dir.sharedVolume() != null);
             return "no volume that it may go to has room for it"
@@ -122,7 +129,7 @@ final class Repairs {
                             ? ". Log directories on one host with the same size and free space count as one volume"
                             : "");
         }
-        for (Host host : steady) {
+        for (Host host : ready) {
             if (part.fits(from, host) && part.isBarredFrom(host)) {
                 return host + " lacks the encryption or the tiered storage that it needs";
             }
@@ -138,6 +145,7 @@ final class Repairs {
      * broker has one.
      */
     boolean spreadOverRacks() {
+        List<Host> steady = placement.steadyHosts();
         List<ReplicaPlacer.Candidate> candidates = steady.stream()
                 .map(host -> new ReplicaPlacer.Candidate(host.broker.id(), Optional.ofNullable(host.broker.rack())))
                 .toList();
@@ -158,7 +166,10 @@ final class Repairs {
             return false;
         }
         int others = part.inRack(from.rack, from);
-        Disk to = target(part, from, host -> part.inRack(host.rack, from) < others && part.isMoveAllowed(from, host));
+        Disk to = target(
+                part,
+                from,
+                host -> host.isSteady() && part.inRack(host.rack, from) < others && part.isMoveAllowed(from, host));
         if (to == null) {
             return false;
         }
@@ -184,8 +195,8 @@ final class Repairs {
      * Picks the disk for a replica, or null if no allowed broker has room. The rack with the fewest replicas counts most, then a volume
      * with plenty of room, then the topic, then the load.
      */
-    private @Nullable Disk target(Part part, Host from, Predicate<Host> allowed) {
-        return steady.stream()
+    private @Nullable Disk target(Part part, @Nullable Host from, Predicate<Host> allowed) {
+        return ready.stream()
                 .filter(host -> allowed.test(host) && host.diskFor(part, Volumes.MAX_FILL) != null)
                 .min(Comparator.<Host>comparingInt(host -> part.inRack(host.rack, from))
                         .thenComparing(host -> host.diskFor(part, ceiling) == null)

@@ -2,6 +2,7 @@ package io.barnabas.feature.balancer.rules;
 
 import io.barnabas.common.TopicPartition;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -9,14 +10,18 @@ import org.jspecify.annotations.Nullable;
  * The planner's view of a cluster. Running moves count as finished. Sizes are in bytes.
  *
  * @param brokers all that run, have replicas or are drained
+ * @param caughtUp the restarting brokers that run again, and whose replicas are all in sync. Their load says little yet, and they may
+ *     restart again, so nothing moves to even it out. But they take part in drains and in changes of replication factors
+ * @param factors the replication factors that topics should get
  */
-public record Snapshot(List<Broker> brokers, List<Partition> partitions) {
+public record Snapshot(
+        List<Broker> brokers, List<Partition> partitions, Set<Integer> caughtUp, Map<String, Integer> factors) {
     /**
      * A broker.
      *
      * @param rack null if it has none, or if it does not run
      * @param alive whether it runs and has described its log directories
-     * @param restarting whether it has left or returned a short time ago, or is demoted. It then neither gives nor gets anything
+     * @param restarting whether it has left or returned a short time ago, or is demoted. It then neither gives nor gets anything, unless it is in {@link Snapshot#caughtUp}
      * @param drained whether it has to give away all its replicas, also if it is restarting or down
      * @param dirs its log directories that work
      */

@@ -167,7 +167,8 @@ public final class BarnabasConfigs {
                     900_000L,
                     LOW,
                     "Milliseconds for which the balancer leaves a broker alone after it has stopped or restarted, and a"
-                            + " partition after an operator has cancelled its move.")
+                            + " partition after an operator has cancelled its move. Drains and changes of a replication factor"
+                            + " wait for a restarted broker only until it has caught up.")
             .between(0, 604_800_000);
     public static final ConfigKey<Long> BALANCER_MIN_BYTES = int64(
                     "barnabas.balancer.min.bytes",

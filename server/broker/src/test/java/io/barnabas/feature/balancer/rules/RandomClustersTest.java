@@ -152,7 +152,11 @@ class RandomClustersTest {
     }
 
     private static Snapshot shuffled(Snapshot snapshot, Random random) {
-        Snapshot copy = new Snapshot(new ArrayList<>(snapshot.brokers()), new ArrayList<>(snapshot.partitions()));
+        Snapshot copy = new Snapshot(
+                new ArrayList<>(snapshot.brokers()),
+                new ArrayList<>(snapshot.partitions()),
+                snapshot.caughtUp(),
+                snapshot.factors());
         Collections.shuffle(copy.brokers(), random);
         Collections.shuffle(copy.partitions(), random);
         return copy;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Builds snapshots, and applies moves to them without the planner's code. */
 final class TestCluster {
@@ -20,6 +21,9 @@ final class TestCluster {
 
     final Map<Integer, Broker> brokers = new TreeMap<>();
     final Map<TopicPartition, Partition> partitions = new LinkedHashMap<>();
+
+    final Set<Integer> caughtUp = new TreeSet<>();
+    final Map<String, Integer> factors = new TreeMap<>();
 
     /** The brokers from which the partitions that are added next are barred. */
     Set<Integer> barred = Set.of();
@@ -79,7 +83,7 @@ final class TestCluster {
     }
 
     Snapshot snapshot() {
-        return new Snapshot(List.copyOf(brokers.values()), List.copyOf(partitions.values()));
+        return new Snapshot(List.copyOf(brokers.values()), List.copyOf(partitions.values()), caughtUp, factors);
     }
 
     static Planner.Options options(boolean begun) {
