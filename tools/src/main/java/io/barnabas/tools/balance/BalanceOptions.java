@@ -6,6 +6,9 @@ import io.barnabas.cli.Heading;
 import io.barnabas.cli.UsageException;
 import io.barnabas.common.message.AlterBalancerRequestData;
 import io.barnabas.tools.SharedHelp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** The options of {@code kafka-balance.sh}. */
@@ -28,6 +31,14 @@ final class BalanceOptions {
 
     @Option(names = "--execute", description = "Balance the cluster now, and show the progress.")
     boolean execute;
+
+    @Option(
+            names = "--replication-factor",
+            paramLabel = "N",
+            description =
+                    "Print the moves that give the topics of --topic or --include N replicas of each partition. With --execute,"
+                            + " make only these moves, and show the progress. It never goes below min.insync.replicas. --mode off cancels the change.")
+    int replicationFactor;
 
     @Option(names = "--pause", description = "Start no further moves. The running ones finish.")
     boolean pause;
@@ -80,7 +91,20 @@ final class BalanceOptions {
     @Option(names = "--command-config", paramLabel = "FILE", description = SharedHelp.CLIENT_SETTINGS)
     String commandConfig;
 
-    @Heading("For --plan")
+    @Heading("For --replication-factor")
+    @Option(
+            names = "--topic",
+            paramLabel = "NAME",
+            description = "A topic to change. Repeat the option for several topics.")
+    List<String> topics = new ArrayList<>();
+
+    @Option(
+            names = "--include",
+            paramLabel = "REGEX",
+            description = "Change the topics whose whole name matches, also internal ones.")
+    Pattern include;
+
+    @Heading("For --plan, and --replication-factor without --execute")
     @Option(
             names = "--reassignment-json-file",
             paramLabel = "FILE",
@@ -94,11 +118,22 @@ final class BalanceOptions {
     /** @throws UsageException when the options do not go together. The balancer checks their values. */
     void check(GivenOptions given) {
         given.require("bootstrap-server");
-        if (!given.has("throttle") || !given.among(ACTIONS).isEmpty()) {
+        if (given.has("replication-factor")) {
+            checkFactor(given);
+        } else if (!given.among("topic", "include").isEmpty()) {
+            throw new UsageException("--topic and --include need --replication-factor");
+        } else if (!given.has("throttle") || !given.among(ACTIONS).isEmpty()) {
             given.requireOne(ACTIONS);
         }
+        if (given.has("json")
+                && !(status
+                        || showsPlan()
+                        || execute
+                        || !given.among("drain", "demote", "undemote").isEmpty())) {
+            throw new UsageException("This action has no result for --json", "--status --json shows its effect.");
+        }
         given.exclude("throttle", "status", "plan", "pause", "resume", "undrain", "demote", "undemote");
-        if (planFile != null && !plan) {
+        if (planFile != null && !showsPlan()) {
             throw new UsageException(
                     "--reassignment-json-file needs --plan",
                     "kafka-reassign-partitions.sh --execute carries out a file.");
@@ -114,6 +149,29 @@ final class BalanceOptions {
         refuseNegative(given, "throttle", throttle);
     }
 
+    private void checkFactor(GivenOptions given) {
+        given.exclude(
+                "replication-factor", "status", "pause", "resume", "drain", "undrain", "demote", "undemote", "mode");
+        given.exclude("plan", "execute");
+        if (replicationFactor < 1) {
+            throw new UsageException("--replication-factor must be 1 or more");
+        }
+        if (given.among("topic", "include").isEmpty()) {
+            throw new UsageException("--replication-factor needs --topic or --include");
+        }
+        if (given.has("throttle") && !execute) {
+            throw new UsageException("--throttle needs --execute here, because it changes the throttle of all moves");
+        }
+    }
+
+    boolean changesFactor() {
+        return replicationFactor > 0;
+    }
+
+    boolean showsPlan() {
+        return plan || (changesFactor() && !execute);
+    }
+
     private static void refuseNegative(GivenOptions given, String option, long value) {
         if (given.has(option) && value < 0) {
             throw new UsageException("--" + option + " must not be negative");
@@ -126,7 +184,8 @@ final class BalanceOptions {
                 .setThrottle(throttle)
                 .setPause(pause)
                 .setResume(resume)
-                .setExecute(execute)
+                .setExecute(execute && !changesFactor())
+                .setReplicationFactor(replicationFactor)
                 .setDrain(drain)
                 .setUndrain(undrain)
                 .setDemote(demote)

@@ -15,7 +15,9 @@ import io.barnabas.tools.Report;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -67,6 +69,11 @@ final class BalanceReport extends Report {
         out.println("Drained:   " + (state.drained().isEmpty() ? "none" : ids(state.drained())));
         out.println("Demoted:   " + (state.demoted().isEmpty() ? "none" : ids(state.demoted())));
         out.println("Task:      " + state.task());
+        Map<Integer, List<String>> factors = new TreeMap<>();
+        state.factors().forEach(each -> factors.computeIfAbsent(each.replicationFactor(), same -> new ArrayList<>())
+                .add(each.topic()));
+        factors.forEach(
+                (factor, topics) -> out.println("Changing:  " + some(topics) + " to the replication factor " + factor));
         if (state.remainingMoves() > 0) {
             out.println("Remaining: " + work(state.remainingMoves(), state.remainingBytes(), state.remainingMs()));
         }

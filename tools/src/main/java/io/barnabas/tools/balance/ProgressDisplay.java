@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 
 /**
  * Shows the progress of the balancer's task. A terminal gets one line that is redrawn, and other output gets a line when it has
@@ -55,11 +56,12 @@ final class ProgressDisplay {
     }
 
     /**
-     * Returns the balancer's state when its task has ended.
+     * Returns the balancer's state when the work has ended.
      *
      * @throws TerseException if no balancer answers for a long time
      */
-    DescribeBalancerResponseData follow(Admin admin) throws ExecutionException, InterruptedException {
+    DescribeBalancerResponseData follow(Admin admin, Predicate<DescribeBalancerResponseData> hasEnded)
+            throws ExecutionException, InterruptedException {
         try {
             int failures = 0;
             while (failures < MAX_FAILED_POLLS) {
@@ -67,7 +69,7 @@ final class ProgressDisplay {
                 if (state == null) {
                     failures++;
                     show(null, List.of(NO_BALANCER));
-                } else if (state.task().equals("none")) {
+                } else if (hasEnded.test(state)) {
                     return state;
                 } else {
                     failures = 0;

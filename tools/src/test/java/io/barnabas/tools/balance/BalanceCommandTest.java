@@ -11,6 +11,7 @@ import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBlockedPartition;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerBroker;
+import io.barnabas.common.message.DescribeBalancerResponseData.BalancerFactor;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerHandover;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
@@ -19,8 +20,11 @@ import io.barnabas.common.message.DescribeClusterResponseData;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
+import io.barnabas.common.message.MetadataRequestData;
 import io.barnabas.common.message.MetadataResponseData;
 import io.barnabas.common.message.MetadataResponseData.MetadataResponseBroker;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponsePartition;
+import io.barnabas.common.message.MetadataResponseData.MetadataResponseTopic;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
@@ -36,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,6 +67,10 @@ class BalanceCommandTest {
 
     private final DescribeBalancerResponseData plan = idle();
     private final ListPartitionReassignmentsResponseData reassignments = new ListPartitionReassignmentsResponseData();
+    /** The replication factor of each topic. All have one partition. */
+    private final Map<String, Integer> factors =
+            new ConcurrentSkipListMap<>(Map.of("orders", 3, "orders-old", 3, "__consumer_offsets", 3));
+
     private ScriptedBroker broker;
     private boolean terminal;
 
@@ -74,19 +83,38 @@ class BalanceCommandTest {
                 new DescribeClusterResponseData()));
         broker.serve(ApiKeys.METADATA, request -> new MetadataResponseData()
                 .setControllerId(1)
+                .setTopics(topics((MetadataRequestData) request))
                 .setBrokers(List.of(new MetadataResponseBroker()
                         .setNodeId(1)
                         .setHost("localhost")
                         .setPort(broker.port()))));
         broker.serve(ApiKeys.ALTER_BALANCER, request -> {
             changes.add(request);
-            return new AlterBalancerResponseData().setBalancerId(1);
+            return new AlterBalancerResponseData()
+                    .setBalancerId(1)
+                    .setSupportsReplicationFactor(plan.supportsReplicationFactor());
         });
         broker.serve(
                 ApiKeys.DESCRIBE_BALANCER,
                 request -> ((DescribeBalancerRequestData) request).plan()
                         ? plan
                         : Objects.requireNonNullElse(states.poll(), idle()));
+    }
+
+    private List<MetadataResponseTopic> topics(MetadataRequestData request) {
+        Stream<String> names = request.topics() == null
+                ? factors.keySet().stream()
+                : request.topics().stream().map(topic -> topic.name());
+        return names.map(name -> new MetadataResponseTopic()
+                        .setName(name)
+                        .setIsInternal(name.startsWith("__"))
+                        .setErrorCode(factors.containsKey(name) ? 0 : Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
+                        .setPartitions(List.of(new MetadataResponsePartition()
+                                .setLeaderId(1)
+                                .setReplicaNodes(IntStream.rangeClosed(1, factors.getOrDefault(name, 0))
+                                        .boxed()
+                                        .toList()))))
+                .toList();
     }
 
     @AfterEach
@@ -96,7 +124,7 @@ class BalanceCommandTest {
 
     private int run(String words) {
         PrintStream output = new PrintStream(out, true, UTF_8);
-        return new BalanceCommand(output, new PrintStream(err, true, UTF_8), new ProgressDisplay(output, terminal, 0))
+        return new BalanceCommand(output, new PrintStream(err, true, UTF_8), stream -> terminal, 0)
                 .run(("--bootstrap-server " + broker.address() + " " + words).split(" "));
     }
 
@@ -123,6 +151,7 @@ class BalanceCommandTest {
                 .setBalancerId(1)
                 .setMode("suggest")
                 .setTask("none")
+                .setSupportsReplicationFactor(true)
                 .setThrottle(20 * MB);
     }
 
@@ -498,6 +527,180 @@ class BalanceCommandTest {
         assertEquals(1, states.size());
     }
 
+    private static DescribeBalancerResponseData changing(String topic) {
+        return busy(1).setTask("replication-factor")
+                .setFactors(List.of(new BalancerFactor().setTopic(topic).setReplicationFactor(3)));
+    }
+
+    @Test
+    void shouldOnlyPlanAReplicationFactorWithoutExecute() {
+        List<ApiMessage> requests = new CopyOnWriteArrayList<>();
+        broker.serve(ApiKeys.DESCRIBE_BALANCER, request -> {
+            requests.add(request);
+            return plan.setPlannedMoves(1).setPlanned(List.of(move(0)));
+        });
+
+        assertEquals(0, run("--replication-factor 3 --topic orders-old --include orders|__.*"));
+
+        DescribeBalancerRequestData request = (DescribeBalancerRequestData) requests.get(0);
+        assertEquals(List.of("__consumer_offsets", "orders", "orders-old"), request.topics());
+        assertTrue(request.dryRun() && request.replicationFactor() == 3);
+        assertTrue(out().endsWith("Nothing has changed. Add --execute to make these moves.\n"), out());
+        assertEquals(List.of(), changes);
+    }
+
+    @Test
+    void shouldChangeAReplicationFactorWithoutABalanceAndWaitOnlyForItsTopics() {
+        states.addAll(List.of(changing("orders"), changing("other"), changing("other")));
+
+        assertEquals(0, run("--replication-factor 3 --topic orders --execute"));
+
+        assertEquals(
+                List.of(new AlterBalancerRequestData()
+                                .setTopics(List.of("orders"))
+                                .setReplicationFactor(3))
+                        .toString(),
+                changes.toString());
+        assertEquals(
+                """
+                Changing the replication factor of orders to 3. Ctrl-C ends only this display, not the moves.
+                0%, left: 1 move, 40 MB to copy, about 2 s
+                The replication factor of orders is 3.
+                """,
+                out());
+        assertEquals(1, states.size());
+    }
+
+    @Test
+    void shouldNotCountAReplicaThatIsStillBeingCopied() {
+        reassignments
+                .topics()
+                .add(new OngoingTopicReassignment()
+                        .setName("orders")
+                        .setPartitions(List.of(new OngoingPartitionReassignment()
+                                .setReplicas(List.of(1, 2, 3))
+                                .setAddingReplicas(List.of(3)))));
+
+        assertEquals(1, run("--replication-factor 3 --topic orders --execute"));
+
+        assertEquals("The balancer has stopped, and the replication factor is not 3 for orders-0.", firstError());
+    }
+
+    @Test
+    void shouldLeaveOutATopicThatWasDeletedMeanwhile() {
+        broker.serve(ApiKeys.DESCRIBE_BALANCER, request -> {
+            factors.remove("orders-old");
+            return idle();
+        });
+
+        assertEquals(0, run("--replication-factor 3 --include orders.* --execute"));
+
+        assertTrue(out().endsWith("The replication factor of orders is 3.\n"), out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--plan", "--execute --no-wait"})
+    void shouldNoticeABalancerThatIgnoresTheReplicationFactor(String words) {
+        plan.setSupportsReplicationFactor(false);
+
+        assertEquals(1, run("--replication-factor 3 --topic orders " + words));
+
+        assertEquals("The balancer runs on broker 1, whose release cannot change a replication factor.", firstError());
+        assertEquals("", out());
+    }
+
+    @Test
+    void shouldListTheTopicsThatChangeTheirFactor() {
+        states.add(changing("orders"));
+
+        assertEquals(0, run("--status"));
+
+        assertTrue(
+                out().contains("Task:      replication-factor\nChanging:  orders to the replication factor 3\n"),
+                out());
+    }
+
+    @Test
+    void shouldPrintTheStatusAsJson() {
+        states.add(changing("orders")
+                .setRunning(List.of(move(0).setCopiedBytes(MB)))
+                .setWaiting(List.of("Broker 2 is down."))
+                .setHandovers(List.of(new BalancerHandover().setBrokerId(3).setPending(2))));
+
+        assertEquals(2, run("--status --json"));
+
+        assertEquals(
+                """
+                {"mode":"SUGGEST","paused":false,"brokerId":1,"throttleBytesPerSecond":20000000,"drained":[],"demoted":[],\
+                "task":"REPLICATION_FACTOR","replicationFactors":[{"topic":"orders","replicationFactor":3}],\
+                "remaining":{"moveCount":1,"sizeBytes":40000000,"durationMs":2000},\
+                "running":[{"topic":"orders","partition":0,"replicas":[1,3],"targetReplicas":[1,2],"copies":[{"brokerId":2,"logDir":"/data"}],\
+                "sizeBytes":40000000,"durationMs":2000,"reason":"broker 3 is drained","copiedBytes":1000000,"stalledMs":0}],\
+                "handovers":[{"pendingCount":2,"blockedCount":0,"blocked":[],"brokerId":3}],\
+                "heldUp":true,"overrides":[],"waiting":["Broker 2 is down."],"notes":[]}
+                """,
+                out());
+    }
+
+    @Test
+    void shouldPrintThePlanAsJson(@TempDir Path folder) {
+        BalancerLogDir dir = new BalancerLogDir()
+                .setPath("/data")
+                .setTotalBytes(-1)
+                .setUsableBytes(-1)
+                .setBytesAfter(40 * MB);
+        plan.setBrokers(List.of(broker(2, 0, 1).setLogDirs(List.of(dir))))
+                .setPlanned(List.of(move(0)))
+                .setPlannedMoves(1)
+                .setPlannedBytes(40 * MB)
+                .setPlannedMs(2000);
+
+        assertEquals(0, run("--plan --json --reassignment-json-file " + folder.resolve("plan.json")));
+
+        assertEquals(
+                """
+                {"brokers":[{"brokerId":2,"rack":null,"state":"UP","drained":false,"demoted":false,\
+                "now":{"sizeBytes":0,"replicaCount":0,"leaderCount":0,"writeBytesPerSecond":0},\
+                "after":{"sizeBytes":40000000,"replicaCount":1,"leaderCount":0,"writeBytesPerSecond":0},\
+                "logDirs":[{"logDir":"/data","sizeBytes":0,"sizeAfterBytes":40000000,"totalBytes":null,"usableBytes":null}]}],\
+                "moves":[{"topic":"orders","partition":0,"replicas":[1,3],"targetReplicas":[1,2],"copies":[{"brokerId":2,"logDir":"/data"}],\
+                "sizeBytes":40000000,"durationMs":2000,"reason":"broker 3 is drained"}],\
+                "total":{"moveCount":1,"sizeBytes":40000000,"durationMs":2000},"runningMoveCount":0,"throttleBytesPerSecond":20000000,\
+                "overrides":[],"waiting":[],"notes":[]}
+                """,
+                out());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            --execute --throttle 5000 | 0 | {"action":"BALANCE","remainingMoveCount":0,"state":"DONE","notes":["A note."]}
+            --drain 3 --no-wait | 0 | {"action":"DRAIN","brokerId":3,"remainingReplicaCount":null,"state":"STARTED","notes":[]}
+            --drain 3 | 1 | {"action":"DRAIN","brokerId":3,"remainingReplicaCount":2,"state":"INCOMPLETE","notes":["A note."]}
+            --demote 3 | 2 | {"action":"DEMOTE","brokerId":3,"handover":{"pendingCount":0,"blockedCount":1,\
+            "blocked":[{"topic":"a","partition":0,"reason":"why"}]},"state":"INCOMPLETE","notes":[]}
+            --replication-factor 3 --topic orders --execute | 0 | {"action":"REPLICATION_FACTOR","replicationFactor":3,"topics":["orders"],\
+            "unchanged":[],"state":"DONE","notes":["A note."]}
+            --replication-factor 2 --topic orders --execute | 1 | {"action":"REPLICATION_FACTOR","replicationFactor":2,"topics":["orders"],\
+            "unchanged":[{"topic":"orders","partition":0}],"state":"INCOMPLETE","notes":["A note."]}
+            """)
+    void shouldPrintOnlyTheOutcomeAsJson(String words, int exitCode, String expected) {
+        // Given
+        var blocked = new BalancerBlockedPartition().setTopic("a").setReason("why");
+        states.add(changing("orders").setTask("balance"));
+        states.add(demoted(new BalancerHandover().setBlocked(1).setFirstBlocked(List.of(blocked)))
+                .setNotes(List.of("A note.")));
+        plan.setDrained(List.of(3)).setBrokers(List.of(broker(3, 2, 0)));
+
+        // When
+        assertEquals(exitCode, run(words + " --json"));
+
+        // Then
+        assertEquals(expected + "\n", out());
+    }
+
     @Test
     void shouldPrintARefusalInOneLine() {
         broker.serve(ApiKeys.ALTER_BALANCER, request -> new AlterBalancerResponseData()
@@ -524,6 +727,15 @@ class BalanceCommandTest {
             --drain -1 | --drain must not be negative
             --undrain -1 | --undrain must not be negative
             --throttle -1 | --throttle must not be negative
+            --replication-factor 0 --topic orders | --replication-factor must be 1 or more
+            --replication-factor 3 --execute | --replication-factor needs --topic or --include
+            --execute --topic orders | --topic and --include need --replication-factor
+            --replication-factor 3 --topic orders --drain 1 | Option "[replication-factor]" can't be used with option "[drain]"
+            --replication-factor 3 --topic orders --plan --execute | Option "[plan]" can't be used with option "[execute]"
+            --replication-factor 3 --topic orders --throttle 5000 | --throttle needs --execute
+            --replication-factor 3 --topic order --execute | There is no topic order.
+            --replication-factor 3 --include order --execute | No topic matches order.
+            --pause --json | This action has no result for --json
             """)
     void shouldRefuseMistakesInTheCommandLine(String words, String message) {
         assertEquals(1, run(words));

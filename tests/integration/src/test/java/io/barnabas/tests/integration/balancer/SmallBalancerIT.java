@@ -140,6 +140,19 @@ class SmallBalancerIT {
         // Then
         await("the other brokers have all replicas", () -> replicaCounts().equals(List.of(12, 12, 0)));
         assertRecordsKept();
+    }
+
+    @Test
+    @Order(4)
+    void shouldLowerAReplicationFactor() {
+        // When
+        balance("--replication-factor", "1", "--topic", TOPIC, "--execute");
+
+        // Then
+        assertEquals(
+                Collections.nCopies(PARTITIONS, 1),
+                observer.assignment().values().stream().map(List::size).toList());
+        assertRecordsKept();
         cluster.assertNoErrorsOfOurs();
     }
 

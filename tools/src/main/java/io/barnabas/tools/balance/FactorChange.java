@@ -1,0 +1,102 @@
+package io.barnabas.tools.balance;
+
+import io.barnabas.clients.admin.Admin;
+import io.barnabas.clients.admin.CallOptions;
+import io.barnabas.clients.admin.TopicDescription;
+import io.barnabas.common.TopicPartition;
+import io.barnabas.common.message.DescribeBalancerRequestData;
+import io.barnabas.common.message.DescribeBalancerResponseData;
+import io.barnabas.common.protocol.ApiException;
+import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.TerseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** The topics and the factor of {@code --replication-factor}. A pattern is matched once, so topics that are created later stay as they are. */
+record FactorChange(SortedSet<String> topics, int factor) {
+    /** @throws TerseException if the pattern matches no topic */
+    static FactorChange select(Admin admin, BalanceOptions options) throws ExecutionException, InterruptedException {
+        SortedSet<String> topics = new TreeSet<>();
+        if (options.include != null) {
+            admin.listTopics(true).get().keySet().stream()
+                    .filter(options.include.asMatchPredicate())
+                    .forEach(topics::add);
+            if (topics.isEmpty()) {
+                throw new TerseException(
+                        "No topic matches " + options.include + ".",
+                        "the pattern must match the whole name, as orders.* does.");
+            }
+        }
+        topics.addAll(options.topics);
+        return new FactorChange(topics, options.replicationFactor);
+    }
+
+    DescribeBalancerResponseData plan(Admin admin, int maxMoves) throws ExecutionException, InterruptedException {
+        DescribeBalancerRequestData request = new DescribeBalancerRequestData()
+                .setPlan(true)
+                .setMaxMoves(maxMoves)
+                .setDryRun(true)
+                .setTopics(List.copyOf(topics))
+                .setReplicationFactor(factor);
+        DescribeBalancerResponseData plan = admin.privateCalls()
+                .describeBalancer(request, CallOptions.DEFAULT)
+                .get();
+        requireSupport(plan.supportsReplicationFactor(), plan.balancerId());
+        return plan;
+    }
+
+    static void requireSupport(boolean supported, int balancerId) {
+        if (!supported) {
+            throw new TerseException(
+                    "The balancer runs on broker " + balancerId + ", whose release cannot change a replication factor.",
+                    "upgrade that broker first.");
+        }
+    }
+
+    /** Whether the balancer has stopped working on these topics. It may still have other work. */
+    boolean hasEnded(DescribeBalancerResponseData state) {
+        return state.factors().stream().noneMatch(each -> topics.contains(each.topic()))
+                && state.running().stream()
+                        .noneMatch(move -> topics.contains(move.topic())
+                                && move.from().size() != move.to().size());
+    }
+
+    /** Describes the topics, without those that were deleted in the meantime. */
+    List<TopicDescription> describe(Admin admin) throws ExecutionException, InterruptedException {
+        List<TopicDescription> found = new ArrayList<>();
+        for (CompletableFuture<TopicDescription> topic :
+                admin.describeTopics(topics).values()) {
+            try {
+                found.add(topic.get());
+            } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof ApiException api && api.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION)) {
+                    throw e;
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The partitions that do not have the factor. Replicas that are still being copied do not count. */
+    List<TopicPartition> unchanged(Admin admin, List<TopicDescription> described)
+            throws ExecutionException, InterruptedException {
+        var moves = admin.listPartitionReassignments(null).get();
+        Set<TopicPartition> unchanged = new TreeSet<>();
+        described.forEach(topic -> topic.partitions().forEach(each -> {
+            TopicPartition name = new TopicPartition(topic.name(), each.partition());
+            var move = moves.get(name);
+            if ((move == null
+                            ? each.replicas().size()
+                            : move.replicas().size() - move.addingReplicas().size())
+                    != factor) {
+                unchanged.add(name);
+            }
+        }));
+        return List.copyOf(unchanged);
+    }
+}
