@@ -42,7 +42,7 @@ class ReplicationFactorTest {
 
     @BeforeEach
     void start() {
-        cluster.brokers().get(2).configure(MIN_ISR, "2");
+        cluster.brokers().get(2).configure(MIN_ISR, "3");
         cluster.brokers().forEach(SimBroker::start);
         await(() -> cluster.brokers().stream().allMatch(SimBroker::isServing));
     }
@@ -114,7 +114,7 @@ class ReplicationFactorTest {
         fill();
 
         assertTrue(refusal("strict", 2).contains("its min.insync.replicas is 3"));
-        assertTrue(refusal("plain", 1).contains("its min.insync.replicas is 2"), "the default of broker 2 counts");
+        assertTrue(refusal("plain", 2).contains("its min.insync.replicas is 3"), "the default of broker 2 counts");
         assertEquals(
                 "plain-0 cannot get 4 replicas: the cluster has only 3 brokers that can take one.",
                 refusal("plain", 4));
