@@ -12,16 +12,15 @@ import io.barnabas.tools.TerseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** The topics and the factor of {@code --replication-factor}. A pattern is matched once, so topics that are created later stay as they are. */
-record FactorChange(SortedSet<String> topics, int factor) {
+record FactorChange(Set<String> topics, int factor) {
     /** @throws TerseException if the pattern matches no topic */
     static FactorChange select(Admin admin, BalanceOptions options) throws ExecutionException, InterruptedException {
-        SortedSet<String> topics = new TreeSet<>();
+        Set<String> topics = new TreeSet<>();
         if (options.include != null) {
             admin.listTopics(true).get().keySet().stream()
                     .filter(options.include.asMatchPredicate())
