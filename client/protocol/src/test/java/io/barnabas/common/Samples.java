@@ -27,6 +27,9 @@ public record Samples(String commit) {
     /** Adds version 2 of the topic backup: cuts, checkpoints, spare copies, notes of damage and partly pruned runs. */
     public static final Samples FOURTH = new Samples("434187b5b");
 
+    /** Adds the balancer's unfinished changes of replication factors. */
+    public static final Samples FIFTH = new Samples("c3c94cd84");
+
     public static List<Samples> all() throws IOException {
         try (Stream<Path> files = Files.list(folder())) {
             return files.filter(Files::isDirectory)

@@ -219,7 +219,7 @@ class ZNodeSamplesTest {
     }
 
     @Test
-    void shouldKeepTheStateOfTheBalancer() {
+    void shouldKeepTheStateOfTheBalancer() throws IOException {
         // Given
         var move =
                 new Move(FIRST, List.of(4), List.of(1), new TreeMap<>(Map.of(1, "/data")), 600, 70, Goal.DRAIN, "why");
@@ -235,6 +235,10 @@ class ZNodeSamplesTest {
         assertCodec(BalancerZNode.LEADER, 2, BalancerZNode::decodeLeader, BalancerZNode::encodeLeader);
         assertCodec(BalancerZNode.STATE, state, BalancerZNode::decode, BalancerZNode::encode);
         assertCodec(BalancerZNode.DEMOTIONS, demotions, BalancerZNode::decodeDemotions, BalancerZNode::encodeDemotions);
+        znodes.putAll(Samples.FIFTH.znodes("rare-znodes.txt"));
+        var factors = new TreeMap<>(Map.of("rare", new BalancerState.Factor(new Uuid(3, 4), 3)));
+        state = state.withOrders(state.orders().withFactors(factors));
+        assertCodec(BalancerZNode.STATE, state, BalancerZNode::decode, BalancerZNode::encode);
     }
 
     @Test
