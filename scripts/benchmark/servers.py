@@ -137,13 +137,13 @@ class Process:
 class ZooKeeper(Process):
     """The server of a built checkout, with its shipped heap."""
 
-    def __init__(self, work, home=REPO):
+    def __init__(self, work, home=REPO, env=None):
         work.mkdir(parents=True, exist_ok=True)
         self.port = free_port()
         (work / "zookeeper.properties").write_text(
             f"dataDir={work}/zookeeper\nclientPort={self.port}\nmaxClientCnxns=0\nadmin.enableServer=false\n")
         super().__init__([home / "bin/zookeeper-server-start.sh", work / "zookeeper.properties"], work / "zookeeper.log",
-                         {"LOG_DIR": str(work / "logs")})
+                         {"LOG_DIR": str(work / "logs"), **(env or {})})
 
     def await_answer(self):
         wait_for(lambda: listens(self.port), self, "ZooKeeper")
@@ -162,7 +162,7 @@ class Product:
         self.name = name
         self.home = home
         self.work = work / name
-        self.work.mkdir(parents=True)
+        self.work.mkdir(parents=True, exist_ok=True)
         self.port = free_port()
         self.broker = None
         self.client_settings = {}

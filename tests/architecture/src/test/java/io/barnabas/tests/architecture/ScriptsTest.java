@@ -43,10 +43,10 @@ class ScriptsTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "These scripts do not run on Windows")
-    void shouldPassTheTestsOfTheBenchmarkReport() throws IOException, InterruptedException {
+    void shouldPassTheTestsOfTheBenchmark() throws IOException, InterruptedException {
         assumeTrue(isInstalled("python3"), "python3 is not installed");
-        Path tests = Sources.top().resolve("scripts/benchmark/report_test.py");
-        assertSucceeds(List.of("python3", "-B", tests.toString()));
+        Path tests = Sources.top().resolve("scripts/benchmark");
+        assertSucceeds(List.of("python3", "-B", "-m", "unittest", "discover", tests.toString(), "*_test.py"));
     }
 
     @Test
