@@ -1,7 +1,7 @@
 """Turns the raw figures of scripts/bench into tables, and writes them into the marked regions of the documents.
 
-A region starts with the line <!-- bench:NAME --> and ends with <!-- /bench:NAME -->. NAME is a key of content() or of
-selections.TABLES, or else a list of parts. A list gets all figures of these parts, so a new figure needs no change here.
+A region starts with the line <!-- bench:NAME --> and ends with <!-- /bench:NAME -->. NAME is a key of content(), or else a
+list of parts. A list gets all figures of these parts, so a new figure needs no change here.
 """
 
 import json
@@ -9,7 +9,7 @@ import re
 import statistics
 
 import chart
-from selections import SUMMARY, TABLES, THROUGHPUT
+from selections import SUMMARY, THROUGHPUT
 
 RAW = "docs/reference/performance.json"
 DETAILS = "docs/reference/benchmarks.md"
@@ -87,20 +87,6 @@ def best(name, others):
     return (max if is_rate(name) else min)(others.values(), key=statistics.median)
 
 
-def short_table(results, figures):
-    """The medians of selected figures, beside those of the better release of Apache Kafka."""
-    rows = []
-    for label, unit, part, name in figures:
-        if name not in results.get(part, {}).get("figures", {}):
-            rows.append([label, "not measured", ""])
-            continue
-        others = compared(results[part], name)
-        cells = [results[part]["figures"][name]["barnabas"], others and best(name, others)]
-        rows.append([label, *(f"{number(statistics.median(rounds))} {unit}" if rounds else "" for rounds in cells)])
-    width = 3 if any(row[2] for row in rows) else 2
-    return table(("", "Barnabas", "Apache Kafka")[:width], [row[:width] for row in rows])
-
-
 def behind(results):
     """Every figure in which Apache's median is better, so that no selection can hide one."""
     rows = []
@@ -157,14 +143,13 @@ def run(results):
         by_conditions.setdefault(text, []).append(f"`{part}`")
     main, *repeated = sorted(by_conditions, key=lambda text: -len(by_conditions[text]))
     lines = [f"Measured {main}. [The raw figures](performance.json) include every round.",
-             *(f"A separate run measured {', '.join(by_conditions[text])} {text}." for text in repeated)]
+             *(f"{', '.join(by_conditions[text])}: measured {text}." for text in repeated)]
     return "\n\n".join([*lines, *problems(results, results)])
 
 
 def content(results):
     """The text of each region that is not a list of parts."""
-    return {"summary": summary(results), "run": run(results), "behind": behind(results),
-            **{name: short_table(results, figures) for name, figures in TABLES.items()}}
+    return {"summary": summary(results), "run": run(results), "behind": behind(results)}
 
 
 def replace_regions(text, content_of):

@@ -52,15 +52,6 @@ class ReportTest(unittest.TestCase):
 | per second | 4 | 1 | 2 | Barnabas: 2× higher |
 | ms | 4 | 1 | 2 | **Apache**: 4× lower |""", report.tables({"a": result({"per second": values, "ms": values})}, ["a"]))
 
-    def test_a_short_table_has_the_medians_of_its_figures(self):
-        results = {"a": result({"per second": {"barnabas": [1, 4, 5], "apache": [1], "apache-4.4.0": [2]}, "ms": {"barnabas": [3]}})}
-        self.assertEqual("""|  | Barnabas | Apache Kafka |
-|---|---|---|
-| speed | 4 MB/s | 2 MB/s |
-| pause | 3 ms |  |
-| new | not measured |  |""", report.short_table(results, (("speed", "MB/s", "a", "per second"), ("pause", "ms", "a", "ms"),
-                                                             ("new", "s", "b", "s"))))
-
     def test_every_figure_in_which_apache_is_ahead_is_listed(self):
         figures = {"TLS: slow, s": {"barnabas": [4], "apache": [8], "apache-4.4.0": [2]}, "fast, s": {"barnabas": [1], "apache": [2]},
                    "alone, s": {"barnabas": [1]}}
@@ -84,15 +75,15 @@ class ReportTest(unittest.TestCase):
             top = Path(folder)
             (top / "docs/images").mkdir(parents=True)
             (top / "docs/reference").mkdir()
-            for file, names in zip(report.DOCUMENTS, (["summary"], ["behind", *report.TABLES], ["run", "start,memory"])):
+            for file, names in zip(report.DOCUMENTS, (["summary"], ["behind"], ["run", "start,memory"])):
                 (top / file).write_text("".join(f"<!-- bench:{name} -->\n<!-- /bench:{name} -->\n" for name in names))
 
             self.assertEqual(["new"], report.write(results, top))
 
             self.assertEqual(results, json.loads((top / report.RAW).read_text()))
-            self.assertIn("start of a broker: 0.6 s against 3 s;\nmemory of an idle broker: not measured",
+            self.assertIn("each later start: 0.6 s against 3 s;\nmemory of an idle broker: not measured",
                           (top / "README.md").read_text())
-            self.assertIn("A separate run measured `new` on day 2", (top / report.DETAILS).read_text(encoding="utf-8"))
+            self.assertIn("`new`: measured on day 2", (top / report.DETAILS).read_text(encoding="utf-8"))
             self.assertIn('width="118.0"', (top / "docs/images/bench-summary.svg").read_text())
 
 
