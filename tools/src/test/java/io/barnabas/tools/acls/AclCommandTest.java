@@ -104,7 +104,7 @@ class AclCommandTest {
 
     private static List<String> explain(String... words) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        AclExplanation.parse(List.of(words)).answer(ACLS).printText(new PrintStream(text, true, UTF_8));
+        AclAnswer.to(AclExplanation.parse(List.of(words)), ACLS).printText(new PrintStream(text, true, UTF_8));
         return text.toString(UTF_8).lines().toList();
     }
 
@@ -159,13 +159,13 @@ class AclCommandTest {
                  "acl":%s,"hostExceptions":[{"host":"10.0.0.9","allowed":false,"outcome":"DENIED","acl":%s}]}
                 """
                         .formatted(allow, deny),
-                AclExplanation.parse(List.of("bob", "Read", "topic:orders")).answer(ACLS));
+                AclAnswer.to(AclExplanation.parse(List.of("bob", "Read", "topic:orders")), ACLS));
         JsonRun.assertJson(
                 """
                 {"principal":"User:bob","operation":"READ","resourceType":"GROUP","resourceName":"g","allowed":null,"outcome":"NO_ACLS",
                  "acl":null,"hostExceptions":[]}
                 """,
-                AclExplanation.parse(List.of("bob", "Read", "group:g")).answer(ACLS));
+                AclAnswer.to(AclExplanation.parse(List.of("bob", "Read", "group:g")), ACLS));
     }
 
     @Test

@@ -73,7 +73,7 @@ class TransactionsJsonTest {
                  "lastTimestampMs":1000,"startOffset":40,"idleMs":500}]}
                 """,
                 new TransactionResults.Hanging(
-                        List.of(new HangingTransactions.Open(partition, new ProducerState(7, 1, 3, 1000, 2, 40))),
+                        List.of(new TransactionResults.Open(partition, new ProducerState(7, 1, 3, 1000, 2, 40))),
                         1500));
     }
 }
