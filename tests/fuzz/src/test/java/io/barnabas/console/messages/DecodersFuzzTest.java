@@ -12,6 +12,7 @@ import io.barnabas.common.search.FieldFormat;
 import io.barnabas.common.search.Filter;
 import io.barnabas.common.search.Message.Field;
 import io.barnabas.console.groups.MemberAssignment;
+import io.barnabas.feature.search.CoordinatorJson;
 import io.barnabas.schema.BoundedCache;
 import io.barnabas.schema.SchemaId;
 import io.barnabas.schema.SchemaText;
@@ -133,7 +134,7 @@ class DecodersFuzzTest {
             columns.cells(columns.offered());
         }
         for (String topic : List.of("__consumer_offsets", "__transaction_state")) {
-            CoordinatorJson.decode(topic, field, field);
+            CoordinatorJson.of(topic).apply(field, field);
         }
     }
 
