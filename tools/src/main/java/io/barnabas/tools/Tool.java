@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 
 /** The base of commands that talk to a cluster or read its files. It reports failures with the names of Apache Kafka's exceptions. */
@@ -41,8 +40,8 @@ public abstract class Tool extends BaseCommand {
     }
 
     @Override
-    protected final Set<String> settingNames(Path file) throws IOException {
-        return TextFiles.properties(file, StandardCharsets.ISO_8859_1).stringPropertyNames();
+    protected final Properties readSettings(Path file) throws IOException {
+        return TextFiles.properties(file, StandardCharsets.ISO_8859_1);
     }
 
     @Override

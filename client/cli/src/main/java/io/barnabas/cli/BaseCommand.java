@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -101,12 +101,6 @@ public abstract class BaseCommand implements Callable<Integer> {
             return SUCCESS;
         }
         parsed = commandLine.parseArgs(syntax.normalize(args, commandLine.getCommandSpec()));
-        if (environment.containsKey(ClusterVariables.SERVER) || environment.containsKey(ClusterVariables.CONFIG)) {
-            // As words of the command line, the defaults pass the same checks, and appear in the commands that hints
-            // suggest.
-            List<String> words = new ClusterVariables(parsed, this::settingNames, err).complete(environment);
-            parsed = commandLine.parseArgs(words.toArray(String[]::new));
-        }
         List<CommandLine> commands = parsed.asCommandLineList();
         CommandLine last = commands.get(commands.size() - 1);
         try {
@@ -121,6 +115,13 @@ public abstract class BaseCommand implements Callable<Integer> {
                     // Apache's commands fail after their help.
                     return syntax == Syntax.STANDARD ? SUCCESS : FAILURE;
                 }
+            }
+            if (environment.containsKey(ClusterVariables.SERVER) || environment.containsKey(ClusterVariables.CONFIG)) {
+                // As words of the command line, the defaults pass the same checks, and appear in the commands that
+                // hints
+                // suggest.
+                List<String> words = new ClusterVariables(parsed, this::readSettings, err).complete(environment);
+                parsed = commandLine.parseArgs(words.toArray(String[]::new));
             }
             Mistakes.check(parsed, syntax);
             if (parsed.isVersionHelpRequested()) {
@@ -173,8 +174,8 @@ public abstract class BaseCommand implements Callable<Integer> {
         return FAILURE;
     }
 
-    /** Returns the keys in a file that is given as {@code --command-config}. A command that {@link UsesCluster} must override it. */
-    protected Set<String> settingNames(Path file) throws IOException {
+    /** Reads a file that is given as {@code --command-config}. A command that {@link UsesCluster} must override it. */
+    protected Properties readSettings(Path file) throws IOException {
         throw new UnsupportedOperationException("This command reads no settings of clients");
     }
 

@@ -1,13 +1,14 @@
 package io.barnabas.cli;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.OptionSpec;
@@ -36,7 +37,7 @@ final class ClusterVariables {
     private final List<String> actions = new ArrayList<>(List.of(UsesCluster.ALWAYS));
 
     interface SettingsReader {
-        Set<String> namesIn(Path file) throws IOException;
+        Properties read(Path file) throws IOException;
     }
 
     /** @param parsed the command line as the user typed it */
@@ -52,14 +53,24 @@ final class ClusterVariables {
         options.forEach(option -> actions.addAll(List.of(option.names())));
     }
 
-    /** Returns the command line with an option for each variable that applies. */
+    /**
+     * Returns the command line with an option for each variable that applies.
+     *
+     * @throws UsageException if the variables name different clusters
+     */
     List<String> complete(Map<String, String> environment) {
         List<String> words = new ArrayList<>(parsed.originalArgs());
-        if (use == null || hasAny("--help", "--version") || hasAny(use.notFor()) || namesCluster()) {
+        if (use == null || hasAny("--version") || hasAny(use.notFor())) {
             return words;
         }
         String server = environment.getOrDefault(SERVER, "");
         String file = actions.contains(CONFIG_OPTION) ? "" : environment.getOrDefault(CONFIG, "");
+        if (namesCluster()) {
+            if (!file.isEmpty() && StandardStream.ERR.isTerminal()) {
+                err.println("Note: " + CONFIG + " is ignored, because the command line names a cluster.");
+            }
+            return words;
+        }
         String doubt = doubtAboutFiles();
         if (doubt != null) {
             if (!server.isEmpty()) {
@@ -73,6 +84,7 @@ final class ClusterVariables {
         }
         int position = followSubcommand ? words.size() : 0;
         if (!file.isEmpty()) {
+            throwIfOfOtherCluster(file, server);
             words.addAll(position, List.of(CONFIG_OPTION, file));
         }
         if (!server.isEmpty()) {
@@ -99,19 +111,40 @@ final class ClusterVariables {
     /** Returns why the files of settings on the command line may be meant for another cluster, or null. */
     private String doubtAboutFiles() {
         for (String file : valuesOf(CONFIG_OPTION).toList()) {
-            try {
-                Path path = Path.of(file);
-                if (Files.exists(path) && !Files.isRegularFile(path)) {
-                    // A pipe can be read only once, and the command needs its content.
-                    return file + " is not a regular file, and may name another cluster";
-                } else if (settings.namesIn(path).contains("bootstrap.servers")) {
-                    return file + " sets bootstrap.servers";
-                }
-            } catch (IOException | InvalidPathException e) {
-                // The command fails on this file before it connects, and says why.
+            if (new File(file).exists() && !new File(file).isFile()) {
+                return file + " is not a regular file, and may name another cluster";
+            } else if (!serversIn(file).isEmpty()) {
+                return file + " sets bootstrap.servers";
             }
         }
         return null;
+    }
+
+    /** Somebody who changes only one of the variables would otherwise change one cluster with the credentials of another. */
+    private void throwIfOfOtherCluster(String file, String server) {
+        List<String> inFile = serversIn(file);
+        if (!server.isEmpty() && !inFile.isEmpty() && Collections.disjoint(inFile, addresses(server))) {
+            throw new UsageException(
+                    SERVER + " is " + server + ", but the file in " + CONFIG + " has bootstrap.servers="
+                            + String.join(",", inFile) + ".",
+                    "if both are the same cluster, remove that setting from " + file + ".");
+        }
+    }
+
+    private List<String> serversIn(String file) {
+        try {
+            // A pipe can be read only once, and the command needs its content.
+            return new File(file).isFile()
+                    ? addresses(settings.read(Path.of(file)).getProperty("bootstrap.servers", ""))
+                    : List.of();
+        } catch (IOException e) {
+            // The command fails on this file before it connects, and says why.
+            return List.of();
+        }
+    }
+
+    private static List<String> addresses(String servers) {
+        return servers.isBlank() ? List.of() : List.of(servers.strip().split("\\s*,\\s*"));
     }
 
     private Stream<String> valuesOf(String name) {

@@ -1,5 +1,7 @@
 package io.barnabas.cli;
 
+import static io.barnabas.cli.ClusterVariables.CONFIG;
+import static io.barnabas.cli.ClusterVariables.SERVER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,12 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -61,8 +64,10 @@ class ClusterVariablesTest {
         }
 
         @Override
-        protected Set<String> settingNames(Path settings) throws IOException {
-            return Set.copyOf(Files.readAllLines(settings));
+        protected Properties readSettings(Path path) throws IOException {
+            Properties settings = new Properties();
+            settings.load(new StringReader(Files.readString(path)));
+            return settings;
         }
 
         @Override
@@ -147,8 +152,8 @@ class ClusterVariablesTest {
 
     @Test
     void shouldNotSendTheSettingsOfAnotherClusterToThatOfTheVariable(@TempDir Path folder) throws IOException {
-        Path own = Files.writeString(folder.resolve("own"), "security.protocol");
-        Path other = Files.writeString(folder.resolve("other"), "bootstrap.servers");
+        Path own = Files.writeString(folder.resolve("own"), "security.protocol=SSL");
+        Path other = Files.writeString(folder.resolve("other"), "bootstrap.servers=test:9092");
 
         assertEquals("prod:9092", run(BOTH, "--command-config", own.toString()).server);
         assertEquals(null, run(BOTH, "--command-config", other.toString()).server);
@@ -163,11 +168,35 @@ class ClusterVariablesTest {
     }
 
     @Test
+    void shouldRefuseVariablesThatNameDifferentClusters(@TempDir Path folder) throws IOException {
+        String file = Files.writeString(folder.resolve("prod"), "bootstrap.servers=a:9092, b:9092")
+                .toString();
+
+        assertEquals(file, run(Map.of(SERVER, "b:9092", CONFIG, file), "--delete").file);
+        assertEquals(1, new Flat().run(Map.of(SERVER, "test:9092", CONFIG, file), "--delete"));
+
+        assertEquals(
+                "BARNABAS_BOOTSTRAP_SERVER is test:9092, but the file in BARNABAS_COMMAND_CONFIG has bootstrap.servers=a:9092,b:9092.",
+                lines().get(0));
+    }
+
+    @Test
+    void shouldSayOnATerminalThatTheFileIsNotUsedForAnotherCluster() {
+        System.setProperty(StandardStream.TERMINALS, "2");
+
+        run(BOTH, "--list", "--bootstrap-server", "test:9092");
+
+        assertEquals(
+                List.of("Note: BARNABAS_COMMAND_CONFIG is ignored, because the command line names a cluster."),
+                lines());
+    }
+
+    @Test
     void shouldNameTheClusterOnlyBeforeAChangeOnATerminal() {
         run(BOTH, "--delete");
         System.setProperty(StandardStream.TERMINALS, "2");
         run(BOTH, "--list");
-        run(BOTH, "--delete", "--bootstrap-server", "test:9092");
+        run(BOTH, "--delete", "--bootstrap-server", "test:9092", "--command-config", "test.properties");
         assertEquals(List.of(), lines());
 
         run(BOTH, "--delete");

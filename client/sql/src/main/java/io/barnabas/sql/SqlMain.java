@@ -19,7 +19,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -62,8 +62,8 @@ public final class SqlMain extends BaseCommand {
     }
 
     @Override
-    protected Set<String> settingNames(Path file) throws IOException {
-        return TextFiles.properties(file, StandardCharsets.UTF_8).stringPropertyNames();
+    protected Properties readSettings(Path file) throws IOException {
+        return TextFiles.properties(file, StandardCharsets.UTF_8);
     }
 
     @Override
