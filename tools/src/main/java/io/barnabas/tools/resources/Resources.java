@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +36,8 @@ final class Resources {
     private static final Map<String, String> PREFIX_BY_AUTHENTICATION =
             Map.of(SCRAM, "", "tls", TLS_PREFIX, TLS_EXTERNAL, TLS_PREFIX);
     private static final String OTHER_KINDS = "Kafka(Bridge|Connect|Connector|MirrorMaker2?|NodePool|Rebalance)?";
+    private static final Set<String> SPEC_NAMES = Set.of(
+            "spec", "topicName", "partitions", "replicas", "config", "authentication", "authorization", "quotas");
     private static final int MAX_MISTAKES = 20;
 
     record Topic(Origin origin, String name, int partitions, int replicas, Map<String, Setting> config) {}
@@ -138,7 +141,22 @@ final class Resources {
         if (!version.text().matches(Pattern.quote(API_GROUP) + "v1(alpha1|beta1|beta2)?")) {
             throw version.mistake("must be " + API_GROUP + "v1 or " + API_GROUP + "v1beta2.");
         }
+        for (YamlNode field : resource.get("metadata").fields().values()) {
+            refuseIfOfSpec(field);
+            if (field.isMapping()) {
+                // A label or an annotation may have any name, but its value is never a mapping.
+                field.fields().values().stream().filter(YamlNode::isMapping).forEach(Resources::refuseIfOfSpec);
+            }
+        }
         return resource.get("metadata").get("name").nonEmptyText();
+    }
+
+    /** Metadata is ignored, so a spec that is indented too far would count as omitted. */
+    private static void refuseIfOfSpec(YamlNode field) {
+        if (SPEC_NAMES.contains(field.name())) {
+            throw field.mistake("is under metadata, but belongs "
+                    + (field.name().equals("spec") ? "beside it" : "under spec") + ". Check the indentation.");
+        }
     }
 
     private void addTopic(Origin origin, String resourceName, YamlNode spec) {

@@ -57,6 +57,9 @@ public final class ResourcesCommand extends AdminTool {
 
     private final Passwords passwords;
 
+    /** Whether the cluster may have changes that the output does not show yet. */
+    private volatile boolean isApplying;
+
     ResourcesCommand(PrintStream out, PrintStream err, Map<String, String> environment) {
         super(Syntax.STANDARD, out, err);
         this.passwords = new Passwords(options, environment);
@@ -85,13 +88,30 @@ public final class ResourcesCommand extends AdminTool {
             Applier.validate(admin, plan, options.execute);
             String obstacle = obstacle(plan);
             if (options.execute && obstacle == null) {
-                Applier.apply(admin, plan, readPasswords(plan));
+                apply(admin, plan);
                 obstacle = plan.count(State.FAILED) == 0
                         ? null
                         : "Not all changes were applied. Remove the cause, and run the command again.";
             }
             json.print(plan, out);
             return conclude(plan, obstacle);
+        } finally {
+            isApplying = false;
+        }
+    }
+
+    private void apply(Admin admin, Plan plan) throws InterruptedException {
+        Map<String, Password> byPrincipal = readPasswords(plan);
+        Runtime.getRuntime().addShutdownHook(new Thread(this::reportInterruption, "resources-shutdown-hook"));
+        isApplying = true;
+        Applier.apply(admin, plan, byPrincipal);
+    }
+
+    private void reportInterruption() {
+        if (isApplying) {
+            err.println("Interrupted: some changes may have been applied, and running the command again shows and"
+                    + " finishes the rest.");
+            err.flush();
         }
     }
 

@@ -42,6 +42,10 @@ final class UserPlanner {
     }
 
     void plan(Resources.User user) {
+        if (user.name().startsWith(Resources.USER_PREFIX)) {
+            plan.notes.add(user.origin() + ": The name " + user.name() + " means the principal " + user.principal()
+                    + ". For the principal " + user.name() + ", remove User: from the name.");
+        }
         compareQuotas(user);
         compareAcls(user);
         comparePassword(user);
@@ -99,6 +103,11 @@ final class UserPlanner {
             change.danger = "A DENY overrides every ALLOW.";
         } else if (isFirst(acl.pattern())) {
             change.danger = "The first ACL of a resource locks out all who rely on allow.everyone.if.no.acl.found.";
+        }
+        if (!AclRules.isDenial(acl) && acl.entry().matchesNoHost()) {
+            // It is not refused, because the export of a cluster that has such an ACL must reproduce it.
+            change.danger = "This allows nobody. " + AccessControlEntry.HOST_ADVICE
+                    + (change.danger == null ? "" : " " + change.danger);
         }
         return change;
     }

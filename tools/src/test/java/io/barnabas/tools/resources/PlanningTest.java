@@ -122,12 +122,25 @@ class PlanningTest {
             b ALLOW Read Topic a...   | a ALLOW Read Topic *                | dangerous
             b ALLOW Read Topic *      | a DENY Read Topic abc               | dangerous
             b ALLOW Read Topic *      | a DENY Read Topic abc db.example    | REFUSED
+            b ALLOW Read Topic *      | a ALLOW Read Topic abc 10.0.0.0/8   | dangerous
+            b ALLOW Read Topic *      | a ALLOW Read Topic abc 10.0.0.7     | safe
+            a ALLOW Read Topic abc db | a ALLOW Read Topic abc db           | ''
             a ALLOW Read Topic abc; a ALLOW CreateTokens User b |           | dangerous
             """)
     void shouldJudgeTheChangesOfAcls(String before, String after, String expected) {
         planAcls(before, "a", after, "User:me");
 
         assertEquals(expected, verdicts());
+    }
+
+    @Test
+    void shouldNoteANameThatIsAPrincipal() {
+        planAcls(null, "alice User:bob", null, "User:me");
+
+        assertEquals(
+                List.of("a.yaml:1: The name User:bob means the principal User:User:bob. For the principal User:bob,"
+                        + " remove User: from the name."),
+                List.copyOf(plan.notes));
     }
 
     /** The user of the command is me, or unknown. */

@@ -40,8 +40,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -220,6 +223,34 @@ class ResourcesCommandTest {
         assertEquals(0, run(FILES, APPLY + " --secret-env alice/password=PASSWORD"), this::output);
 
         assertEquals(List.of("topic", "setting", "+acl", "-acl", "bob"), changes);
+    }
+
+    @Test
+    @Tag("slow")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGTERM")
+    void shouldSayAfterASignalThatChangesMayHaveBeenApplied() throws IOException {
+        Files.writeString(folder.resolve("a.yaml"), Samples.user("alice", ACLS));
+        Process command = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        ResourcesCommand.class.getName(),
+                        "--bootstrap-server=" + cluster.bootstrap(),
+                        "--from=" + folder,
+                        "--execute",
+                        "--allow-dangerous")
+                .start();
+        cluster.serve(ApiKeys.DELETE_ACLS, (id, request) -> {
+            command.toHandle().destroy();
+            command.onExit().join();
+            return new DeleteAclsResponseData();
+        });
+
+        String said = new String(command.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertTrue(said.contains("some changes may have been applied"), said);
+        assertEquals(List.of("+acl"), changes);
     }
 
     @Test

@@ -130,6 +130,22 @@ class ResourcesTest {
         assertFalse(message.contains("hunter2"), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'  spec:',         spec is under metadata, beside it",
+        "'    spec:',       spec is under metadata, beside it",
+        "'  config:',       config is under metadata, under spec",
+        "'  authorization:', authorization is under metadata, under spec"
+    })
+    void shouldRefuseASpecThatIsIndentedIntoTheMetadata(String line, String what, String where) {
+        String start =
+                "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata:\n  name: t\n  labels:\n    config: x\n";
+
+        assertEquals(
+                "a.yaml:7: " + what + ", but belongs " + where + ". Check the indentation.",
+                mistake(start + line + "\n      a: 1"));
+    }
+
     @Test
     void shouldReportTheMistakesOfAllDocuments() {
         String message = mistake(Samples.topic("a.b", "")

@@ -16,7 +16,7 @@ public record AccessControlEntry(
     /** The host that stands for all hosts. */
     public static final String ANY_HOST = "*";
 
-    /** The advice for an entry that {@link #deniesNobody}. */
+    /** The advice for an entry that {@link #matchesNoHost}. */
     public static final String HOST_ADVICE =
             "The host of an ACL must be * or one IP address, such as 10.0.0.7 or 2001:db8:0:0:0:0:0:7. Ranges and names match no client.";
 
@@ -28,15 +28,19 @@ public record AccessControlEntry(
                 && (permissionType == AclPermissionType.ALLOW || permissionType == AclPermissionType.DENY);
     }
 
+    /** Whether this is a DENY that protects nothing, because no client has its host. */
+    public boolean deniesNobody() {
+        return permissionType == AclPermissionType.DENY && matchesNoHost();
+    }
+
     /**
-     * Whether this is a DENY that protects nothing, because no client has its host. Brokers compare the host as text with the client's
+     * Whether no client can have this entry's host. Brokers compare the host as text with the client's
      * address in Java's notation. So neither a range nor a name ever matches, and {@code ::1} must be {@code 0:0:0:0:0:0:0:1}.
      */
-    public boolean deniesNobody() {
+    public boolean matchesNoHost() {
         String decimal = "(0|[1-9][0-9]{0,2})";
         String hex = "(0|[1-9a-f][0-9a-f]{0,3})";
-        return permissionType == AclPermissionType.DENY
-                && !host.equals(ANY_HOST)
+        return !host.equals(ANY_HOST)
                 && !host.matches(decimal + "(\\." + decimal + "){3}|" + hex + "(:" + hex + "){7}(%[^/]+)?");
     }
 
