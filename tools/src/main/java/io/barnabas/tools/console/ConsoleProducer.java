@@ -38,8 +38,9 @@ import picocli.CommandLine.Mixin;
             "# Write a record with a key",
             "echo alice:hello | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic"
                     + " greetings --property parse.key=true --property key.separator=:",
-            "# Copy the records of a topic to another one, which needs as many partitions",
-            "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic greetings --until-end --exact-bytes"
+            "# Create a topic with as many partitions as another one, and copy its records",
+            "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings-copy --partitions 1"
+                    + " && kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic greetings --until-end --exact-bytes"
                     + " | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic greetings-copy --exact-bytes",
             "# Write JSON as Avro, and register its schema",
             "echo '{\"name\":\"alice\"}' | kafka-avro-console-producer.sh --bootstrap-server"
@@ -63,6 +64,9 @@ public final class ConsoleProducer extends Tool {
     private volatile BootstrapException unreachable;
     private volatile boolean exiting;
     private volatile Denial denial;
+    /** Null unless the command copies records. */
+    private volatile CopyOutcome outcome;
+
     private String lastHint;
 
     /** A failure that all records share for a moment. The producer would ask the brokers again for each one, which takes a second. */
@@ -97,6 +101,7 @@ public final class ConsoleProducer extends Tool {
         MessageReader lines = new LineMessageReader(options.topic, readerSettings, in, terminal ? out : null);
         MessageReader reader =
                 options.usesAvro() ? new AvroMessageReader(options.topic, lines, readerSettings, err::println) : lines;
+        CopyTarget target = options.exactBytes ? CopyTarget.describe(options, producerSettings, err::println) : null;
         Producer<byte[], byte[]> producer =
                 new Producer<>(producerSettings, Serializers.byteArray(), Serializers.byteArray());
         // Sends the typed records even after ctrl-C, if a broker is reachable.
@@ -104,7 +109,7 @@ public final class ConsoleProducer extends Tool {
                 () -> {
                     exiting = true;
                     producer.close(CLOSE_ON_EXIT_MS);
-                    failures.report(sent.get(), err);
+                    report();
                 },
                 "producer-shutdown-hook");
         Runtime.getRuntime().addShutdownHook(onExit);
@@ -112,10 +117,10 @@ public final class ConsoleProducer extends Tool {
             producer.unreachable().thenAccept(this::exitWhileReading);
         }
         try {
-            MisspeltTopic.report(options.topic, null, producerSettings, this::hint);
-            if (options.exactBytes) {
-                copy(lines, producer);
+            if (target != null) {
+                copy(lines, target, producer);
             } else {
+                MisspeltTopic.report(options.topic, null, producerSettings, this::hint);
                 sendAll(reader, producer);
             }
         } catch (IllegalStateException e) {
@@ -126,7 +131,15 @@ public final class ConsoleProducer extends Tool {
         } finally {
             producer.close();
         }
-        return unreachable == null ? failures.report(sent.get(), err) : failed(unreachable);
+        return unreachable == null ? report() : failed(unreachable);
+    }
+
+    /** Says once what was not stored, and returns the exit code. */
+    private int report() {
+        if (outcome != null) {
+            outcome.report(err);
+        }
+        return failures.report(sent.get(), err);
     }
 
     @Override
@@ -138,7 +151,7 @@ public final class ConsoleProducer extends Tool {
             err.println(kafkaText(cause));
         }
         hint(cause);
-        failures.report(sent.get(), err);
+        report();
         return FAILURE;
     }
 
@@ -155,12 +168,32 @@ public final class ConsoleProducer extends Tool {
         ending.start();
     }
 
-    private void copy(MessageReader lines, Producer<byte[], byte[]> producer)
-            throws IOException, ExecutionException, InterruptedException {
+    /** Stops at the first failure, because each later record would leave a hole behind it. */
+    private void copy(MessageReader lines, CopyTarget target, Producer<byte[], byte[]> producer) throws IOException {
+        outcome = new CopyOutcome();
         KeptPartitions kept = new KeptPartitions(producer, options.topic);
-        sendAll(
-                new ExactBytesReader(lines, options.repartition ? (original, key) -> null : kept, err::println),
-                producer);
+        ExactBytesReader reader =
+                new ExactBytesReader(lines, target, options.repartition ? (original, key) -> null : kept, err::println);
+        while (!outcome.hasFailed()) {
+            ProducerRecord<byte[], byte[]> record = reader.read();
+            // A failure may have come during the wait for input.
+            if (record == null || outcome.hasFailed()) {
+                break;
+            }
+            long line = reader.lineNumber();
+            outcome.onSend(line);
+            sent.incrementAndGet();
+            producer.send(record, (metadata, failure) -> {
+                if (failure != null && outcome.onFailure(line, failure)) {
+                    onFailure(record, failure);
+                } else if (failure != null) {
+                    failures.add(failure);
+                }
+            });
+            if (options.sync || target.isOversized(record)) {
+                producer.flush();
+            }
+        }
         hint(kept.advice());
     }
 

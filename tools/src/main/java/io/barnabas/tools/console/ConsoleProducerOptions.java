@@ -55,7 +55,8 @@ final class ConsoleProducerOptions {
     @Option(
             names = "--exact-bytes",
             description = "Read the lines of kafka-console-consumer.sh --exact-bytes, or of the web console's download."
-                    + " Each record keeps its key, value, headers, timestamp and partition.")
+                    + " Each record keeps its key, value, headers, timestamp and partition. The topic must exist,"
+                    + " and the copy stops at the first record that it would not keep.")
     boolean exactBytes;
 
     @Option(
@@ -63,6 +64,12 @@ final class ConsoleProducerOptions {
             description = "With --exact-bytes: choose partitions by key. Use it if the topic has another number of"
                     + " partitions than the original one.")
     boolean repartition;
+
+    @Option(
+            names = "--new-timestamps",
+            description = "With --exact-bytes: give the copies the present time. Use it if the records are older than"
+                    + " the topic's retention, or if the topic uses LogAppendTime.")
+    boolean newTimestamps;
 
     @Option(
             names = "--property",
@@ -196,8 +203,8 @@ final class ConsoleProducerOptions {
         }
         given.require("topic");
         given.exclude("exact-bytes", "property", "reader-config", "line-reader");
-        if (repartition && !exactBytes) {
-            throw new UsageException("--repartition needs --exact-bytes.");
+        if ((repartition || newTimestamps) && !exactBytes) {
+            throw new UsageException((repartition ? "--repartition" : "--new-timestamps") + " needs --exact-bytes.");
         }
         String servers = bootstrap.servers(err);
         for (String server : servers.split(",")) {

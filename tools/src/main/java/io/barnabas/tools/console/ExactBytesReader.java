@@ -35,10 +35,15 @@ final class ExactBytesReader implements MessageReader {
             .build();
 
     private final MessageReader lines;
+    private final CopyTarget target;
     private final Placement placement;
     private final Consumer<String> notices;
     private final CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
     private long lineNumber;
+    /** The first topic that a line has named, or null. */
+    private String source;
+
+    private boolean hasSeveralSources;
 
     /** Chooses the partition of a copy. */
     @FunctionalInterface
@@ -74,10 +79,11 @@ final class ExactBytesReader implements MessageReader {
 
     /**
      * @param lines has each line as a value
-     * @param notices gets the notes of a download from the web console
+     * @param notices gets the notes of a download from the web console, and a note if topics are merged
      */
-    ExactBytesReader(MessageReader lines, Placement placement, Consumer<String> notices) {
+    ExactBytesReader(MessageReader lines, CopyTarget target, Placement placement, Consumer<String> notices) {
         this.lines = lines;
+        this.target = target;
         this.placement = placement;
         this.notices = notices;
     }
@@ -93,20 +99,28 @@ final class ExactBytesReader implements MessageReader {
                     return record;
                 }
             } catch (CharacterCodingException e) {
-                throw refusal("is not valid UTF-8. Save the input as UTF-8");
+                throw refusal("is not valid UTF-8. Save the input as UTF-8", null);
             } catch (JsonProcessingException e) {
                 throw refusal(
-                        "is not valid JSON: " + e.getOriginalMessage().replaceFirst(" \\((start marker|for ).*", ""));
+                        "is not valid JSON: " + e.getOriginalMessage().replaceFirst(" \\((start marker|for ).*", ""),
+                        null);
             } catch (IllegalArgumentException e) {
-                throw refusal(e.getMessage());
+                throw refusal(e.getMessage(), e instanceof CopyTarget.SettingConflict conflict ? conflict.hint : null);
             }
         }
         return null;
     }
 
-    private TerseException refusal(String why) {
-        return new TerseException("Line " + lineNumber + " " + why + ". "
-                + (lineNumber == 1 ? "Nothing was sent." : "Only the lines before it were sent."));
+    /** The line of the last record, from 1. */
+    long lineNumber() {
+        return lineNumber;
+    }
+
+    private TerseException refusal(String why, String hint) {
+        return new TerseException(
+                "Line " + lineNumber + " " + why + ". "
+                        + (lineNumber == 1 ? "Nothing was sent." : "Only the lines before it were sent."),
+                hint);
     }
 
     /** Returns null for a line without a record. */
@@ -139,7 +153,8 @@ final class ExactBytesReader implements MessageReader {
                 case "headers" -> headers = headers(json);
                 case "partition" -> partition = (int) number(json, name, 0, Integer.MAX_VALUE);
                 case "timestamp" -> timestampMs = number(json, name, -1, Long.MAX_VALUE);
-                case "topic", "offset" -> json.skipChildren();
+                case "topic" -> noteSource(text(json, name), topic);
+                case "offset" -> json.skipChildren();
                 case "note" -> note = text(json, name);
                 default -> throw new IllegalArgumentException(objection(name, json.getText()));
             }
@@ -152,10 +167,20 @@ final class ExactBytesReader implements MessageReader {
         return new ProducerRecord<>(
                 topic,
                 partition < 0 ? null : placement.partitionFor(partition, key.bytes),
-                timestampMs < 0 ? null : timestampMs,
+                target.admit(key.bytes, timestampMs),
                 key.bytes,
                 value.bytes,
                 headers);
+    }
+
+    private void noteSource(String named, String topic) {
+        if (source == null) {
+            source = named;
+        } else if (!hasSeveralSources && !source.equals(named)) {
+            hasSeveralSources = true;
+            notices.accept("The input has records of several topics, such as '" + source + "' and '" + named
+                    + "'. They are all merged into '" + topic + "'.");
+        }
     }
 
     private static String objection(String field, String text) {

@@ -5,6 +5,7 @@ import io.barnabas.clients.consumer.ConsumerRecord;
 import io.barnabas.clients.consumer.ConsumerRecords;
 import io.barnabas.clients.errors.TimeoutException;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
 import io.barnabas.tools.TerseException;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Reads a range of offsets in each partition. It never skips a part of one without saying so. */
@@ -32,6 +34,8 @@ final class RangeReader {
     private final BiConsumer<TopicPartition, Range> onDeleted;
     /** What is left to read. No range is empty. */
     private final Map<TopicPartition, Range> ranges = new HashMap<>();
+    /** The first id that each topic had. The offsets mean nothing in a later topic of the same name. */
+    private final Map<String, Uuid> topicIds = new HashMap<>();
     /** The time in polls since an offset was last passed. The wait for a slow reader of the output does not count. */
     private long stalledNs;
 
@@ -48,6 +52,7 @@ final class RangeReader {
 
     /** Reads these ranges, too. They replace those of the same partitions. */
     void add(Map<TopicPartition, Range> added) {
+        checkTopicIds(added.keySet());
         ranges.putAll(added);
         ranges.values().removeIf(range -> range.from() >= range.to());
         consumer.assign(ranges.keySet());
@@ -76,6 +81,7 @@ final class RangeReader {
         long beganNs = System.nanoTime();
         ConsumerRecords<byte[], byte[]> polled = poll();
         stalledNs += System.nanoTime() - beganNs;
+        checkTopicIds(polled.isEmpty() ? ranges.keySet() : polled.partitions());
         int unfinished = ranges.size();
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>(polled.count());
         for (TopicPartition partition : polled.partitions()) {
@@ -98,6 +104,18 @@ final class RangeReader {
         return records;
     }
 
+    /** The consumer fetches by id, so it knows the id of a new topic before it returns any of its records. */
+    private void checkTopicIds(Set<TopicPartition> partitions) {
+        for (TopicPartition partition : partitions) {
+            Uuid id = consumer.topicId(partition.topic());
+            if (!id.equals(Uuid.ZERO_UUID) && !id.equals(topicIds.computeIfAbsent(partition.topic(), topic -> id))) {
+                throw new TerseException(
+                        "The topic '" + partition.topic() + "' was deleted and created again during the search.",
+                        "no record of the new topic was printed. Run the command again to search it.");
+            }
+        }
+    }
+
     private ConsumerRecords<byte[], byte[]> poll() {
         try {
             return consumer.poll(POLL);
@@ -113,6 +131,7 @@ final class RangeReader {
     /** It may find nothing to do, because several responses can report the same deletion. */
     private void skipDeleted() {
         Map<TopicPartition, Long> ends = consumer.endOffsets(ranges.keySet());
+        checkTopicIds(ranges.keySet());
         consumer.beginningOffsets(ranges.keySet()).forEach((partition, first) -> {
             Range range = ranges.get(partition);
             long next = position(partition);

@@ -61,11 +61,11 @@ final class Search {
     /** @param settings those of the consumer */
     void connect(Consumer<byte[], byte[]> consumer, ConsoleConsumerOptions source, Map<String, String> settings) {
         scope = new SearchScope(source, settings, consumer);
-        Duration stallLimit = Duration.ofMillis(Long.parseLong(
-                settings.get(ConsumerConfig.DEFAULT_API_TIMEOUT_MS).trim()));
+        long timeoutMs = Long.parseLong(
+                settings.get(ConsumerConfig.DEFAULT_API_TIMEOUT_MS).trim());
         reader = new RangeReader(
                 consumer,
-                stallLimit,
+                Duration.ofMillis(Math.min(timeoutMs, options.maxStallMs)),
                 (partition, range) -> leftOut(partition, range, "were deleted before they were read"));
     }
 

@@ -33,7 +33,9 @@ final class SearchOptions {
     @Option(
             names = "--last",
             paramLabel = "N",
-            description = "Start with the newest N records that match, in all partitions together.")
+            description =
+                    "Start with the last N records that match, in all partitions together. They are taken from the"
+                            + " end of each partition by offset, and the partitions are merged by timestamp.")
     Integer last;
 
     @Option(names = "--key", paramLabel = "KEY", description = "Print only the records with exactly this key.")
@@ -83,6 +85,12 @@ final class SearchOptions {
             completionCandidates = Formats.class,
             description = "The same for values.")
     String valueFormat = "";
+
+    /** An application that writes exactly once nearly always has an open transaction, but ends it within moments. Tests shorten it. */
+    int transactionWaitMs = 2000;
+
+    /** Lets a test give up on a silent partition before default.api.timeout.ms, which also limits the requests that must succeed. */
+    long maxStallMs = Long.MAX_VALUE;
 
     /**
      * Returns whether the command is a search.

@@ -18,9 +18,6 @@ import java.util.regex.Pattern;
 
 /** Looks up the partitions of a search, and the offsets at which it starts and ends. */
 final class SearchScope {
-    /** An application that writes exactly once nearly always has an open transaction, but ends it within moments. */
-    private static final int TRANSACTION_WAIT_MS = 2000;
-
     private static final int PAUSE_MS = 100;
 
     private final ConsoleConsumerOptions options;
@@ -104,7 +101,7 @@ final class SearchScope {
                     unstable.put(partition, new Range(stable, ends.get(partition)));
                 }
             });
-            if (unstable.isEmpty() || waitedMs >= TRANSACTION_WAIT_MS) {
+            if (unstable.isEmpty() || waitedMs >= options.search.transactionWaitMs) {
                 unstable.forEach((partition, range) -> ends.put(partition, range.from()));
                 return ends;
             }

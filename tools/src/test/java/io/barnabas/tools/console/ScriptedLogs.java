@@ -2,6 +2,11 @@ package io.barnabas.tools.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.common.Uuid;
+import io.barnabas.common.message.DescribeConfigsRequestData;
+import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.common.message.FetchRequestData;
 import io.barnabas.common.message.FetchResponseData;
 import io.barnabas.common.message.FetchResponseData.AbortedTransaction;
@@ -52,6 +57,8 @@ final class ScriptedLogs implements AutoCloseable {
         long first;
         long end;
         long stable = Long.MAX_VALUE;
+        /** The answer to all records that are sent to it. */
+        Errors ofProduce = Errors.NONE;
         /** Runs before each fetch. */
         Consumer<Log> onFetch = log -> {};
 
@@ -132,12 +139,19 @@ final class ScriptedLogs implements AutoCloseable {
         }
     }
 
+    /** The settings of all topics. */
+    final Map<String, String> settings = new ConcurrentHashMap<>();
+
+    volatile Errors ofDescribeConfigs = Errors.NONE;
+
     private final Map<String, List<Log>> topics = new ConcurrentHashMap<>();
+    private final Map<String, Uuid> ids = new ConcurrentHashMap<>();
     private final ScriptedBroker broker =
             new ScriptedBroker(Map.of(ApiKeys.INIT_PRODUCER_ID, new InitProducerIdResponseData().setProducerId(1)));
 
     ScriptedLogs() throws IOException {
         broker.serve(ApiKeys.METADATA, request -> metadata((MetadataRequestData) request));
+        broker.serve(ApiKeys.DESCRIBE_CONFIGS, request -> configs((DescribeConfigsRequestData) request));
         broker.serve(ApiKeys.LIST_OFFSETS, request -> offsets((ListOffsetsRequestData) request));
         broker.serve(ApiKeys.FETCH, request -> fetch((FetchRequestData) request));
         broker.serve(ApiKeys.PRODUCE, request -> produce((ProduceRequestData) request));
@@ -148,6 +162,7 @@ final class ScriptedLogs implements AutoCloseable {
     }
 
     List<Log> create(String topic, int partitions) {
+        ids.put(topic, Uuid.randomUuid());
         topics.put(topic, Stream.generate(Log::new).limit(partitions).toList());
         return topics.get(topic);
     }
@@ -168,6 +183,7 @@ final class ScriptedLogs implements AutoCloseable {
             }
             MetadataResponseTopic topic = new MetadataResponseTopic()
                     .setName(name)
+                    .setTopicId(ids.getOrDefault(name, Uuid.ZERO_UUID))
                     .setErrorCode(has(name) ? 0 : Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
             for (int i = 0; has(name) && i < topics.get(name).size(); i++) {
                 topic.partitions().add(new MetadataResponsePartition().setPartitionIndex(i));
@@ -175,6 +191,16 @@ final class ScriptedLogs implements AutoCloseable {
             response.topics().add(topic);
         }
         return response;
+    }
+
+    private ApiMessage configs(DescribeConfigsRequestData request) {
+        DescribeConfigsResult result = new DescribeConfigsResult()
+                .setErrorCode(ofDescribeConfigs.code())
+                .setResourceType(request.resources().get(0).resourceType())
+                .setResourceName(request.resources().get(0).resourceName());
+        settings.forEach((name, value) -> result.configs()
+                .add(new DescribeConfigsResourceResult().setName(name).setValue(value)));
+        return new DescribeConfigsResponseData().setResults(List.of(result));
     }
 
     private synchronized ApiMessage offsets(ListOffsetsRequestData request) {
@@ -196,14 +222,20 @@ final class ScriptedLogs implements AutoCloseable {
         FetchResponseData response = new FetchResponseData();
         request.topics().forEach(topic -> response.responses()
                 .add(new FetchableTopicResponse()
-                        .setTopic(topic.topic())
+                        .setTopicId(topic.topicId())
                         .setPartitions(topic.partitions().stream()
-                                .map(partition -> topics.get(topic.topic())
-                                        .get(partition.partition())
-                                        .fetch(partition.fetchOffset(), request.isolationLevel())
+                                .map(partition -> fetch(topic.topicId(), partition, request.isolationLevel())
                                         .setPartitionIndex(partition.partition()))
                                 .toList())));
         return response;
+    }
+
+    private PartitionData fetch(Uuid id, FetchRequestData.FetchPartition wanted, byte isolationLevel) {
+        return ids.keySet().stream()
+                .filter(name -> ids.get(name).equals(id))
+                .findFirst()
+                .map(name -> topics.get(name).get(wanted.partition()).fetch(wanted.fetchOffset(), isolationLevel))
+                .orElseGet(() -> new PartitionData().setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()));
     }
 
     private synchronized ApiMessage produce(ProduceRequestData request) {
@@ -212,11 +244,16 @@ final class ScriptedLogs implements AutoCloseable {
             TopicProduceResponse answer = new TopicProduceResponse().setName(topic.name());
             for (var partition : topic.partitionData()) {
                 Log log = topics.get(topic.name()).get(partition.index());
-                ((MemoryRecords) partition.records())
-                        .records()
-                        .forEach(record -> log.addBytes(
-                                record.timestamp(), bytes(record.key()), bytes(record.value()), record.headers()));
-                answer.partitionResponses().add(new PartitionProduceResponse().setIndex(partition.index()));
+                if (log.ofProduce == Errors.NONE) {
+                    ((MemoryRecords) partition.records())
+                            .records()
+                            .forEach(record -> log.addBytes(
+                                    record.timestamp(), bytes(record.key()), bytes(record.value()), record.headers()));
+                }
+                answer.partitionResponses()
+                        .add(new PartitionProduceResponse()
+                                .setIndex(partition.index())
+                                .setErrorCode(log.ofProduce.code()));
             }
             response.responses().add(answer);
         }

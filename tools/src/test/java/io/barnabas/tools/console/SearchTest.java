@@ -6,9 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.barnabas.common.protocol.Errors;
 import io.barnabas.common.record.Header;
 import io.barnabas.tools.console.ScriptedLogs.Log;
 import java.io.ByteArrayInputStream;
@@ -18,14 +20,18 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches with the console consumer, and copies with both console commands. */
+@Tag("slow")
 @Timeout(60)
 class SearchTest {
     private static final long T = 1_700_000_000_000L;
@@ -34,6 +40,7 @@ class SearchTest {
     private final PrintStream err = new PrintStream(errors, true, UTF_8);
     private ScriptedLogs logs;
     private List<Log> orders;
+    private long maxStallMs = Long.MAX_VALUE;
 
     @BeforeEach
     void start() throws IOException {
@@ -51,7 +58,10 @@ class SearchTest {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         String topic = options.contains("--topic") || options.contains("--include") ? "" : " --topic orders";
         String[] words = ("--bootstrap-server " + logs.address() + topic + " " + options).split(" ");
-        assertEquals(exitCode, new ConsoleConsumer(printed, err, err).run(words), errors::toString);
+        ConsoleConsumer command = new ConsoleConsumer(printed, err, err);
+        command.options.search.transactionWaitMs = 100;
+        command.options.search.maxStallMs = maxStallMs;
+        assertEquals(exitCode, command.run(words), errors::toString);
         return printed.toString(UTF_8).lines().sorted().toList();
     }
 
@@ -169,7 +179,7 @@ class SearchTest {
 
     @Test
     void shouldWaitForATimeInTheFuture() {
-        long untilMs = System.currentTimeMillis() + 500;
+        long untilMs = System.currentTimeMillis() + 250;
         orders.get(0).add(T, null, "before").add(untilMs, null, "after");
 
         assertEquals(List.of("before"), consume(0, "--until " + untilMs));
@@ -181,10 +191,28 @@ class SearchTest {
         orders.get(0).add(T, null, "a").add(T, null, "b").onFetch = log -> log.stable = 1;
         orders.get(1).add(T, null, "a").add(T, null, "b").onFetch = log -> log.end = 0;
 
-        consume(1, "--partition 0 --until-end --consumer-property default.api.timeout.ms=2000");
-        assertSaid("Nothing has come from orders-0 at offset 1");
         consume(1, "--partition 1 --offset 1 --until-end");
         assertSaid("orders-1 ends before offset 1 now");
+        maxStallMs = 100;
+        consume(1, "--partition 0 --offset 1 --until-end");
+        assertSaid("Nothing has come from orders-0 at offset 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--until-end", "--text e --max-messages 1"})
+    void shouldFailIfTheTopicIsCreatedAgain(String options) {
+        orders.get(0).add(T, null, "old").add(T, null, "hidden").onFetch = log -> {
+            log.stable = 1;
+            logs.create("orders", 3)
+                    .get(0)
+                    .add(T, null, "new")
+                    .add(T, null, "new")
+                    .add(T, null, "new");
+        };
+
+        assertFalse(consume(1, "--partition 0 " + options).contains("new"));
+
+        assertSaid("The topic 'orders' was deleted and created again");
     }
 
     @ParameterizedTest
@@ -232,6 +260,79 @@ class SearchTest {
         produce(0, (String.join("\r\n", lines) + "\r\n\r\n{\"note\":\"Skipped.\"}").getBytes(UTF_16), "--topic copy");
 
         assertEquals(lines, consume(0, "--topic copy --until-end --exact-bytes"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            delete  | 604800000 | CreateTime    | 1 | --topic orders --alter --add-config retention.ms=-1
+            delete  | -1        | LogAppendTime | 1 | --alter --add-config message.timestamp.type=CreateTime
+            delete  | -1        | CreateTime    | 0 | ''
+            compact | 604800000 | CreateTime    | 0 | ''
+            """)
+    void shouldRefuseATimestampThatTheTopicWouldNotKeep(
+            String policy, String retentionMs, String type, int exitCode, String said) {
+        logs.settings.putAll(
+                Map.of("cleanup.policy", policy, "retention.ms", retentionMs, "message.timestamp.type", type));
+        byte[] line = ("{\"partition\":0,\"timestamp\":" + T + ",\"key\":\"k\",\"value\":\"v\"}").getBytes(UTF_8);
+
+        produce(exitCode, line, "--topic orders");
+
+        assertEquals(1 - exitCode, orders.get(0).end);
+        if (exitCode == 1) {
+            assertSaid(said);
+            produce(0, line, "--topic orders --new-timestamps");
+            assertEquals(List.of("v"), consume(0, "--since 1h --until-end"));
+        }
+    }
+
+    @Test
+    void shouldSayOnceThatItCannotCheckTheTopicAndThatItMergesTopics() {
+        logs.ofDescribeConfigs = Errors.TOPIC_AUTHORIZATION_FAILED;
+        String line = "{\"topic\":\"%s\",\"timestamp\":1,\"value\":\"v\"}\n";
+
+        produce(0, line.repeat(4).formatted("a", "a", "b", "c").getBytes(UTF_8), "--topic orders");
+
+        assertLinesMatch(
+                List.of(
+                        "Could not check whether the topic 'orders' .* DescribeConfigs on it.",
+                        ".* several topics, such as 'a' and 'b'. They are all merged into 'orders'."),
+                errors.toString(UTF_8).lines().toList());
+        assertEquals(4, orders.stream().mapToLong(log -> log.end).sum());
+    }
+
+    @Test
+    void shouldNotCreateTheTargetOfACopy() {
+        produce(1, "{\"partition\":1,\"value\":\"v\"}".getBytes(UTF_8), "--topic ordres");
+
+        assertSaid("The topic 'ordres' does not exist.");
+        assertSaid("did you mean 'orders'?");
+        assertSaid("--topic ordres --create --partitions N");
+        assertFalse(logs.has("ordres"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            max.message.bytes | 5       | 1 | Line 3 is the first that was not stored. No later line was sent.
+            max.message.bytes | 999     | 2 | Line 3 is the first that was not stored. Later lines, up to line 5, were sent
+            cleanup.policy    | compact | 1 | Line 3 has no key
+            """)
+    void shouldNameTheFirstLineThatTheTopicRejects(String setting, String value, int stored, String said) {
+        logs.settings.put(setting, value);
+        orders.get(1).ofProduce = Errors.MESSAGE_TOO_LARGE;
+        orders.get(2).ofProduce = Errors.MESSAGE_TOO_LARGE;
+        String good = "{\"partition\":0,\"key\":\"k\",\"value\":\"v\"}\n";
+        String bad = "{\"partition\":%d,\"value\":\"too large\"}\n";
+
+        produce(1, (good + "\n" + bad + bad + good).formatted(2, 1).getBytes(UTF_8), "--topic orders --timeout 60000");
+
+        assertSaid(said);
+        assertEquals(stored, orders.get(0).end);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.barnabas.clients.consumer;
 
 import io.barnabas.clients.PartitionMetadata;
+import io.barnabas.clients.TopicMetadata;
 import io.barnabas.clients.errors.FencedInstanceIdException;
 import io.barnabas.clients.errors.InterruptException;
 import io.barnabas.clients.errors.InvalidGroupIdException;
@@ -8,6 +9,7 @@ import io.barnabas.clients.errors.RebalanceInProgressException;
 import io.barnabas.clients.errors.TimeoutException;
 import io.barnabas.clients.serialization.Deserializer;
 import io.barnabas.common.TopicPartition;
+import io.barnabas.common.Uuid;
 import io.barnabas.common.config.ConfigException;
 import io.barnabas.common.protocol.ApiException;
 import java.time.Duration;
@@ -468,6 +470,15 @@ public final class Consumer<K, V> implements AutoCloseable {
         } finally {
             access.exit();
         }
+    }
+
+    /**
+     * The id by which the consumer now fetches a topic, or {@link Uuid#ZERO_UUID} if it knows none. It changes when the topic is deleted
+     * and created again, although the positions stay. No request is sent.
+     */
+    public Uuid topicId(String topic) {
+        TopicMetadata known = parts.metadata.cluster().topic(topic);
+        return known == null ? Uuid.ZERO_UUID : known.id();
     }
 
     /** Returns the current group metadata of this member. */
