@@ -34,7 +34,7 @@ class ClusterVariablesTest {
 
     @UsesCluster(changedBy = "--delete", notFor = "--preflight")
     @Command(name = "flat.sh", footer = "flat.sh --list")
-    private final class Flat extends BaseCommand {
+    final class Flat extends BaseCommand {
         @Option(names = "--bootstrap-server")
         String server;
 

@@ -29,14 +29,9 @@ import picocli.CommandLine.Mixin;
             "# Print the oldest record. Without --max-messages, print all and wait for more",
             "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning"
                     + " --max-messages 1",
-            "# Print the first record of one partition, with its key",
-            "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --partition 0"
-                    + " --offset earliest --property print.key=true --max-messages 1",
-            "# Find a record by a text in it. --key finds an exact key",
-            "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --until-end --text 'order 7' --json",
-            "# Find the large orders of the last two hours",
+            "# Find a record of the last two hours by a text in it. --key and --filter search more exactly",
             "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --since 2h --until-end"
-                    + " --filter 'value.amount > 100' --json",
+                    + " --text 'order 7' --json",
             "# Print an Avro record as JSON",
             "kafka-avro-console-consumer.sh --bootstrap-server localhost:9092 --topic users"
                     + " --from-beginning --max-messages 1"
@@ -108,6 +103,9 @@ public final class ConsoleConsumer extends ConsoleReader {
                 && options.offset == null
                 && !options.fromBeginning) {
             hint("this waits for new records. Add --until-end to search those that the topic has.");
+        }
+        if (decoding.hasRegistry() && !wanted.json && !wanted.exactBytes && !given().has("formatter")) {
+            hint("the matches are printed as they are stored. --json prints them decoded.");
         }
         int exitCode = consume(
                 task(null),

@@ -38,10 +38,6 @@ import picocli.CommandLine.Mixin;
             "# Write a record with a key",
             "echo alice:hello | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic"
                     + " greetings --property parse.key=true --property key.separator=:",
-            "# Create a topic with as many partitions as another one, and copy its records",
-            "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings-copy --partitions 1"
-                    + " && kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic greetings --until-end --exact-bytes"
-                    + " | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic greetings-copy --exact-bytes",
             "# Write JSON as Avro, and register its schema",
             "echo '{\"name\":\"alice\"}' | kafka-avro-console-producer.sh --bootstrap-server"
                     + " localhost:9092 --topic users --property"

@@ -96,7 +96,9 @@ final class UserPlanner {
     private Change<AclBinding> addition(AclBinding acl, Origin origin) {
         Change<AclBinding> change = change(Action.ADD_ACL, "+ ", acl, origin);
         if (!cluster.hasAuthorizer) {
-            change.stop(State.REFUSED, "The brokers have no authorizer. Set authorizer.class.name, and restart them.");
+            change.stop(
+                    State.REFUSED,
+                    "The brokers have no authorizer. Set authorizer.class.name and restart them, or remove authorization from the file.");
         } else if (acl.entry().deniesNobody()) {
             change.stop(State.REFUSED, AccessControlEntry.HOST_ADVICE);
         } else if (AclRules.isDenial(acl)) {

@@ -110,7 +110,7 @@ class TopicTabsTest {
         String text = Html.visible(settings(""));
         assertTrue(text.matches(".* Set for retention.ms .*? 1 hour 1 day this topic .*"), text);
         assertTrue(text.contains("900 bytes 900 bytes all brokers"), text);
-        assertTrue(text.contains("encrypt the records on their disks. false false"), text);
+        assertTrue(text.contains("it is the default of all topics. false false"), text);
         assertFalse(Html.of(settings("")).contains("/actions/setting"));
     }
 

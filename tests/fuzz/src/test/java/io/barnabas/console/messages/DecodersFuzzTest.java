@@ -134,7 +134,7 @@ class DecodersFuzzTest {
             columns.cells(columns.offered());
         }
         for (String topic : List.of("__consumer_offsets", "__transaction_state")) {
-            CoordinatorJson.of(topic).apply(field, field);
+            FieldText.of(CoordinatorJson.of(topic).apply(field, field));
         }
     }
 
