@@ -85,6 +85,8 @@ public final class Hints {
             case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE ->
                 "send smaller messages, or raise max.request.size of the producer (--producer-property) and"
                         + " max.message.bytes of the topic (kafka-configs.sh --alter --add-config).";
+            case REASSIGNMENT_IN_PROGRESS ->
+                "wait for the topic's moves, which kafka-reassign-partitions.sh --list shows. kafka-balance.sh --pause starts no new ones.";
             case NON_EMPTY_GROUP -> "stop all consumers of the group first; --describe --members shows them.";
             case GROUP_ID_NOT_FOUND ->
                 "kafka-consumer-groups.sh --list shows the consumer groups, and kafka-groups.sh --list those of all types.";

@@ -153,7 +153,9 @@ public final class BalanceCommand extends AdminTool {
     private FactorChange selectTopics(Admin admin) throws ExecutionException, InterruptedException {
         // The balancer would refuse a misspelt name too, but could not suggest the right one.
         describeTopics(admin, options.topics);
-        return FactorChange.select(admin, options);
+        FactorChange change = FactorChange.select(admin, options);
+        change.warning(admin).ifPresent(err::println);
+        return change;
     }
 
     private static DescribeBalancerResponseData measure(Admin admin, int maxMoves)
@@ -409,6 +411,11 @@ public final class BalanceCommand extends AdminTool {
             err.println("Changes need the permission Alter on the cluster. The plan and the status need Describe.");
             return FAILURE;
         }
-        return failedPlainly("The balancer", failure);
+        failedPlainly("The balancer", failure);
+        if (String.valueOf(unwrap(failure).getMessage())
+                .matches("(?s).* cannot be drained.* of the brokers can take one.*")) {
+            hint("add a broker, or lower the factor of each topic with that many replicas, with --replication-factor.");
+        }
+        return FAILURE;
     }
 }

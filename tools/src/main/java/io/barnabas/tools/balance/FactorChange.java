@@ -2,15 +2,19 @@ package io.barnabas.tools.balance;
 
 import io.barnabas.clients.admin.Admin;
 import io.barnabas.clients.admin.CallOptions;
+import io.barnabas.clients.admin.Config;
+import io.barnabas.clients.admin.ConfigResource;
 import io.barnabas.clients.admin.TopicDescription;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.DescribeBalancerRequestData;
 import io.barnabas.common.message.DescribeBalancerResponseData;
 import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.tools.Report;
 import io.barnabas.tools.TerseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +37,34 @@ record FactorChange(Set<String> topics, int factor) {
         }
         topics.addAll(options.topics);
         return new FactorChange(topics, options.replicationFactor);
+    }
+
+    /** Names the topics that will need all their replicas. Those whose settings this user may not read are left out. */
+    Optional<String> warning(Admin admin) {
+        if (factor == 1) {
+            return Optional.of(
+                    "Warning: with one replica, a stopped broker takes partitions offline, and a lost disk loses their records.");
+        }
+        Set<String> fragile = new TreeSet<>();
+        admin.describeConfigs(topics.stream()
+                        .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                        .toList())
+                .forEach((topic, config) -> {
+                    if (config.handle((found, failure) -> found != null && needsAll(found))
+                            .join()) {
+                        fragile.add(topic.name());
+                    }
+                });
+        return fragile.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Warning: min.insync.replicas of " + Report.some(List.copyOf(fragile)) + " is " + factor
+                        + " too, so writes with acks=all will fail whenever one of their brokers is stopped.");
+    }
+
+    private boolean needsAll(Config config) {
+        return config.entries().stream()
+                .anyMatch(each -> each.name().equals("min.insync.replicas")
+                        && String.valueOf(factor).equals(each.value()));
     }
 
     DescribeBalancerResponseData plan(Admin admin, int maxMoves) throws ExecutionException, InterruptedException {

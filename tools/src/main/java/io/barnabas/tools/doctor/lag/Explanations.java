@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** The wording of each answer: what was observed, what it means, and the next step. */
@@ -316,7 +317,7 @@ final class Explanations {
         String outlook =
                 switch (kind) {
                     case TOO_SLOW -> "The lag grows, so the group does not catch up.";
-                    case CATCHING_UP -> "At these rates, it catches up in about " + duration(catchUpMs) + ".";
+                    case CATCHING_UP -> "At these rates, it catches up in about " + withMinutes(catchUpMs) + ".";
                     default ->
                         "That is about equal, so the lag stays. The consumers are at their limit, or they commit with a delay.";
                 };
@@ -484,5 +485,12 @@ final class Explanations {
         StringBuilder arguments = new StringBuilder("--reset-offsets " + groupOption);
         byTopic.forEach((topic, partitions) -> arguments.append(" --topic " + topic + ":" + partitions));
         return command("kafka-consumer-groups.sh", arguments + " --to-earliest --dry-run");
+    }
+
+    /** Without its minutes, 1 h 48 min would read as one hour. */
+    private static String withMinutes(long ms) {
+        return ms < TimeUnit.HOURS.toMillis(1) || ms >= TimeUnit.DAYS.toMillis(2)
+                ? duration(ms)
+                : duration(ms) + " " + TimeUnit.MILLISECONDS.toMinutes(ms) % 60 + " min";
     }
 }
