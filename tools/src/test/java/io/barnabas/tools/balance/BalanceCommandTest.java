@@ -17,6 +17,9 @@ import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.message.DescribeClusterResponseData;
+import io.barnabas.common.message.DescribeConfigsResponseData;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
 import io.barnabas.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
@@ -547,6 +550,28 @@ class BalanceCommandTest {
         assertTrue(request.dryRun() && request.replicationFactor() == 3);
         assertTrue(out().endsWith("Nothing has changed. Add --execute to make these moves.\n"), out());
         assertEquals(List.of(), changes);
+    }
+
+    @Test
+    void shouldWarnOfAFactorThatNeedsAllReplicas() {
+        broker.serve(ApiKeys.DESCRIBE_CONFIGS, request -> new DescribeConfigsResponseData()
+                .setResults(List.of(new DescribeConfigsResult()
+                        .setResourceType((byte) 2)
+                        .setResourceName("orders")
+                        .setConfigs(List.of(new DescribeConfigsResourceResult()
+                                .setName("min.insync.replicas")
+                                .setValue("2")
+                                .setConfigSource((byte) 1))))));
+
+        for (int factor = 3; factor > 0; factor--) {
+            assertEquals(0, run("--replication-factor " + factor + " --topic orders"));
+        }
+
+        assertEquals(
+                List.of(
+                        "Warning: min.insync.replicas of orders is 2 too, so writes with acks=all will fail whenever one of their brokers is stopped.",
+                        "Warning: with one replica, a stopped broker takes partitions offline, and a lost disk loses their records."),
+                err.toString(UTF_8).lines().toList());
     }
 
     @Test
