@@ -17,6 +17,7 @@ import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLoad;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerLogDir;
 import io.barnabas.common.message.DescribeBalancerResponseData.BalancerMove;
 import io.barnabas.common.message.DescribeClusterResponseData;
+import io.barnabas.common.message.DescribeConfigsRequestData;
 import io.barnabas.common.message.DescribeConfigsResponseData;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import io.barnabas.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
@@ -76,6 +77,7 @@ class BalanceCommandTest {
 
     private ScriptedBroker broker;
     private boolean terminal;
+    private volatile int minIsr = 1;
 
     @BeforeEach
     void start() throws IOException {
@@ -91,6 +93,17 @@ class BalanceCommandTest {
                         .setNodeId(1)
                         .setHost("localhost")
                         .setPort(broker.port()))));
+        broker.serve(ApiKeys.DESCRIBE_CONFIGS, request -> new DescribeConfigsResponseData()
+                .setResults(((DescribeConfigsRequestData) request)
+                        .resources().stream()
+                                .map(topic -> new DescribeConfigsResult()
+                                        .setResourceType(topic.resourceType())
+                                        .setResourceName(topic.resourceName())
+                                        .setConfigs(List.of(new DescribeConfigsResourceResult()
+                                                .setName("min.insync.replicas")
+                                                .setValue(String.valueOf(minIsr))
+                                                .setConfigSource((byte) 1))))
+                                .toList()));
         broker.serve(ApiKeys.ALTER_BALANCER, request -> {
             changes.add(request);
             return new AlterBalancerResponseData()
@@ -554,14 +567,7 @@ class BalanceCommandTest {
 
     @Test
     void shouldWarnOfAFactorThatNeedsAllReplicas() {
-        broker.serve(ApiKeys.DESCRIBE_CONFIGS, request -> new DescribeConfigsResponseData()
-                .setResults(List.of(new DescribeConfigsResult()
-                        .setResourceType((byte) 2)
-                        .setResourceName("orders")
-                        .setConfigs(List.of(new DescribeConfigsResourceResult()
-                                .setName("min.insync.replicas")
-                                .setValue("2")
-                                .setConfigSource((byte) 1))))));
+        minIsr = 2;
 
         for (int factor = 3; factor > 0; factor--) {
             assertEquals(0, run("--replication-factor " + factor + " --topic orders"));
