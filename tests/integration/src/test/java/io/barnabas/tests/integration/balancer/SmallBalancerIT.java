@@ -24,6 +24,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +148,14 @@ class SmallBalancerIT {
     @Test
     @Order(4)
     void shouldLowerAReplicationFactor() {
+        // Given
+        ClusterAdmin.get(admin.admin()
+                .incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.TOPIC, TOPIC),
+                        List.of(new AlterConfigOp(
+                                new ConfigEntry("min.insync.replicas", "1"), AlterConfigOp.OpType.SET))))
+                .all());
+
         // When
         balance("--replication-factor", "1", "--topic", TOPIC, "--execute");
 
