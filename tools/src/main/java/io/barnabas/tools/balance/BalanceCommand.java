@@ -59,9 +59,7 @@ import picocli.CommandLine.Mixin;
             "# Balance the cluster at 50 MB/s per broker",
             "kafka-balance.sh --bootstrap-server localhost:9092 --execute --throttle 50000000",
             "# See the moves that change a topic's replication factor, here to 1. --execute makes them",
-            "kafka-balance.sh --bootstrap-server localhost:9092 --replication-factor 1 --topic orders",
-            "# See the running moves, and why the balancer waits",
-            "kafka-balance.sh --bootstrap-server localhost:9092 --status"
+            "kafka-balance.sh --bootstrap-server localhost:9092 --replication-factor 1 --topic orders"
         })
 public final class BalanceCommand extends AdminTool {
     private static final String CLIENT_ID = "kafka-balance";

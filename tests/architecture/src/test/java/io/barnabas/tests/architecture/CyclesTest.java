@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CyclesTest {
     /** Lower it when the test reports fewer. */
-    private static final int FILES_IN_CYCLES = 130;
+    private static final int FILES_IN_CYCLES = 128;
 
     @Test
     void shouldHaveNoMoreFilesInCycles() {
