@@ -21,8 +21,8 @@ import picocli.CommandLine.ParseResult;
 final class ClusterVariables {
     static final String SERVER = "BARNABAS_BOOTSTRAP_SERVER";
     static final String CONFIG = "BARNABAS_COMMAND_CONFIG";
-    static final String HELP = SERVER + " and " + CONFIG + " are the defaults of --bootstrap-server and\n"
-            + "--command-config. Both are ignored if an option or a file of settings names a cluster.";
+    static final String HELP = SERVER + " is the default of --bootstrap-server, and " + CONFIG + " that\n"
+            + "of --command-config. Both are ignored if an option or a file of settings names a cluster.";
 
     private static final String SERVER_OPTION = "--bootstrap-server";
     private static final String CONFIG_OPTION = "--command-config";

@@ -231,6 +231,6 @@ class ClusterVariablesTest {
     void shouldNameTheVariablesInTheHelp() {
         new Flat().run("--help");
 
-        assertTrue(output.toString(UTF_8).contains("Environment:\n  BARNABAS_BOOTSTRAP_SERVER and"), output::toString);
+        assertTrue(output.toString(UTF_8).contains("Environment:\n  BARNABAS_BOOTSTRAP_SERVER is"), output::toString);
     }
 }

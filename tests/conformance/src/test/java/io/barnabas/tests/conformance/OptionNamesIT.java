@@ -44,14 +44,57 @@ class OptionNamesIT {
             "zookeeper-backup.sh",
             Help.SQL);
 
-    /** Our additions to Apache's commands, apart from {@code -h}, which all of ours have. */
-    private static final Map<String, List<String>> ADDED = Map.of(
-            "kafka-acls.sh", List.of("--explain="),
-            "kafka-configs.sh", List.of("--group="),
-            "kafka-consumer-groups.sh", List.of("--validate-regex="),
-            "kafka-dump-log.sh", List.of("--broker-config=", "--key-file="),
-            "kafka-e2e-latency.sh", List.of("--help"),
-            "kafka-replica-verification.sh", List.of("--command-config=", "--compacted"));
+    private static final String COMMAND_CONFIG = "--command-config=";
+
+    /** Our additions to Apache's commands, apart from {@code -h}, which all of ours have, and from {@code --json}. */
+    private static final Map<String, List<String>> ADDED = Map.ofEntries(
+            Map.entry("kafka-acls.sh", List.of("--explain=")),
+            Map.entry("kafka-cluster.sh cluster-id", List.of(COMMAND_CONFIG)),
+            Map.entry("kafka-cluster.sh unregister", List.of(COMMAND_CONFIG)),
+            Map.entry("kafka-configs.sh", List.of("--group=")),
+            Map.entry(
+                    "kafka-console-consumer.sh",
+                    List.of(
+                            COMMAND_CONFIG,
+                            "--exact-bytes",
+                            "--filter=",
+                            "--key=",
+                            "--key-format=",
+                            "--last=",
+                            "--since=",
+                            "--text=",
+                            "--until=",
+                            "--until-end",
+                            "--value-format=")),
+            Map.entry(
+                    "kafka-console-producer.sh",
+                    List.of(COMMAND_CONFIG, "--exact-bytes", "--new-timestamps", "--repartition")),
+            Map.entry("kafka-consumer-groups.sh", List.of("--validate-regex=")),
+            Map.entry("kafka-consumer-perf-test.sh", List.of(COMMAND_CONFIG)),
+            Map.entry("kafka-dump-log.sh", List.of("--broker-config=", "--key-file=")),
+            Map.entry("kafka-e2e-latency.sh", List.of(COMMAND_CONFIG, "--help")),
+            Map.entry("kafka-leader-election.sh", List.of(COMMAND_CONFIG)),
+            Map.entry("kafka-producer-perf-test.sh", List.of("--bootstrap-server=", COMMAND_CONFIG)),
+            Map.entry("kafka-replica-verification.sh", List.of("--bootstrap-server=", COMMAND_CONFIG, "--compacted")),
+            Map.entry("kafka-streams-application-reset.sh", List.of(COMMAND_CONFIG)),
+            Map.entry("kafka-verifiable-consumer.sh", List.of(COMMAND_CONFIG)),
+            Map.entry("kafka-verifiable-producer.sh", List.of(COMMAND_CONFIG)));
+
+    /** The scripts to which we have added {@code --json}. Their subcommands inherit it. */
+    private static final Set<String> WITH_JSON = Set.of(
+            "kafka-acls.sh",
+            "kafka-broker-api-versions.sh",
+            "kafka-cluster.sh",
+            "kafka-configs.sh",
+            "kafka-console-consumer.sh",
+            "kafka-consumer-groups.sh",
+            "kafka-delegation-tokens.sh",
+            "kafka-features.sh",
+            "kafka-get-offsets.sh",
+            "kafka-log-dirs.sh",
+            "kafka-reassign-partitions.sh",
+            "kafka-topics.sh",
+            "kafka-transactions.sh");
 
     /** Our additions to the subcommands of Apache's commands. */
     private static final Set<String> ADDED_SUBCOMMANDS = Set.of("kafka-features.sh check-transactions");
@@ -89,6 +132,9 @@ class OptionNamesIT {
         }
         for (String added : ADDED.getOrDefault(ours.command(), List.of())) {
             assertTrue(expected.add(added), "Apache has " + added + " too");
+        }
+        if (WITH_JSON.contains(ours.command().split(" ", 2)[0])) {
+            assertTrue(expected.add("--json"), "Apache has --json too");
         }
         assertEquals(expected, options(ours.lines()), ours.command());
 
