@@ -53,7 +53,15 @@ final class RegistryKeys {
     private RegistryKeys() {}
 
     static ConfigDef all() {
-        List<ConfigKey<?>> keys = new ArrayList<>(List.of(
+        List<ConfigKey<?>> keys = new ArrayList<>(ofStore());
+        keys.addAll(ofRegistry());
+        keys.addAll(ofAccess());
+        keys.addAll(TlsKeys.ofClients());
+        return ConfigDef.of(keys);
+    }
+
+    private static List<ConfigKey<?>> ofStore() {
+        return List.of(
                 list(
                         BOOTSTRAP_SERVERS,
                         List.of(),
@@ -77,7 +85,11 @@ final class RegistryKeys {
                         .atLeast(1),
                 int32(INIT_TIMEOUT_MS, 60_000, MEDIUM, "Milliseconds to wait for the brokers at the start.")
                         .atLeast(1),
-                string(GROUP_ID, "schema-registry", LOW, "The group in which registries elect their leader."),
+                string(GROUP_ID, "schema-registry", LOW, "The group in which registries elect their leader."));
+    }
+
+    private static List<ConfigKey<?>> ofRegistry() {
+        return List.of(
                 list(
                         LISTENERS,
                         null,
@@ -117,7 +129,11 @@ final class RegistryKeys {
                                 + " checks that."),
                 bool(MODES_CAN_CHANGE, true, LOW, "Whether clients may change modes, such as READONLY and IMPORT."),
                 bool(ELIGIBLE, true, MEDIUM, "Whether this registry may become the leader, which writes all changes."),
-                bool(OLD_ELIGIBLE, true, LOW, "Old name of " + ELIGIBLE + "."),
+                bool(OLD_ELIGIBLE, true, LOW, "Old name of " + ELIGIBLE + "."));
+    }
+
+    private static List<ConfigKey<?>> ofAccess() {
+        return List.of(
                 string(
                         AUTHENTICATION,
                         "NONE",
@@ -145,8 +161,6 @@ final class RegistryKeys {
                         "CORS: the HTTP methods that the pages of access.control.allow.origin may use."),
                 string(RESPONSE_HEADERS, "", LOW, "Headers of all responses, such as set X-Frame-Options: DENY."),
                 list(EXTENSIONS, List.of(), LOW, "Not supported."),
-                list(OLD_EXTENSIONS, List.of(), LOW, "Not supported.")));
-        keys.addAll(TlsKeys.ofClients());
-        return ConfigDef.of(keys);
+                list(OLD_EXTENSIONS, List.of(), LOW, "Not supported."));
     }
 }
