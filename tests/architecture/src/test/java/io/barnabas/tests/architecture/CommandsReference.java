@@ -86,7 +86,7 @@ final class CommandsReference {
         StringBuilder page = new StringBuilder(HEAD + Markdown.table("Shared options", "option", "meaning"));
         shared.forEach(page::append);
         Object variables = Internals.get(Class.forName("io.barnabas.cli.ClusterVariables"), "HELP");
-        page.append("\nThe environment variables " + text((String) variables) + "\n" + scripts);
+        page.append("\nThe environment variable " + text((String) variables) + "\n" + scripts);
         for (Map.Entry<String, CommandSpec> command : commands.entrySet()) {
             page.append(section("##", command.getKey(), command.getValue(), shared));
         }
