@@ -3,11 +3,13 @@ package io.barnabas.coordination.store;
 import io.barnabas.common.Time;
 import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.store.MetadataStoreException.Code;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ public final class NotificationFolder {
     public static final long LIFETIME_MS = TimeUnit.MINUTES.toMillis(15);
 
     private static final long NONE = -1;
+    /** The session's other requests wait behind the deletions of a sweep. */
+    private static final int MAX_DELETIONS = 500;
 
     /** Reads and applies the change that a notification names. It may be called for a change that is known already. */
     @FunctionalInterface
@@ -31,6 +35,9 @@ public final class NotificationFolder {
     private final Handler handler;
     /** Identifies the watch that is set, so that earlier ones have no effect. Null if the folder may have changed. */
     private final AtomicReference<Object> watch = new AtomicReference<>();
+
+    /** Each deletion causes a listing. If each of those began a sweep, the requests would grow with the square of the notifications. */
+    private final AtomicBoolean isSweeping = new AtomicBoolean();
 
     private volatile long lastListed = NONE;
 
@@ -83,7 +90,9 @@ public final class NotificationFolder {
         long known = lastListed;
         // It decreases if the folder was deleted, because the numbers then start again.
         lastListed = oldestFirst.isEmpty() ? NONE : sequence(oldestFirst.get(oldestFirst.size() - 1));
-        sweep(oldestFirst.stream().filter(name -> sequence(name) <= known).iterator());
+        if (isSweeping.compareAndSet(false, true)) {
+            sweep(oldestFirst.stream().filter(name -> sequence(name) <= known).iterator(), new ArrayList<>());
+        }
         return oldestFirst.stream().filter(name -> sequence(name) > known).toList();
     }
 
@@ -107,21 +116,30 @@ public final class NotificationFolder {
 
     /**
      * Deletes old notifications. Every broker does so, and it is no problem if another one was faster. The first
-     * notification that is not old ends the search.
+     * notification that is not old ends the search. The deletions are sent together, so that they cause few listings.
      */
-    private void sweep(Iterator<String> oldestFirst) {
-        if (!oldestFirst.hasNext()) {
+    private void sweep(Iterator<String> oldestFirst, List<Write> deletions) {
+        if (!oldestFirst.hasNext() || deletions.size() == MAX_DELETIONS) {
+            endSweep(deletions);
             return;
         }
         String path = path(oldestFirst.next());
         store.get(path).whenComplete((node, thrown) -> {
             boolean old = thrown == null && time.expiryTimeMs() - node.stat().createdMs() > LIFETIME_MS;
             if (old) {
-                store.multi(List.of(Write.delete(path, node.stat().version())));
+                deletions.add(Write.delete(path, node.stat().version()));
             }
             if (old || thrown != null && MetadataStoreException.codeOf(thrown) == Code.NO_NODE) {
-                sweep(oldestFirst);
+                sweep(oldestFirst, deletions);
+            } else {
+                endSweep(deletions);
             }
         });
+    }
+
+    /** The listing that the deletions cause begins the next sweep. */
+    private void endSweep(List<Write> deletions) {
+        isSweeping.set(false);
+        deletions.forEach(deletion -> store.multi(List.of(deletion)));
     }
 }
