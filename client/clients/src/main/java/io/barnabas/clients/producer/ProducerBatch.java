@@ -96,9 +96,10 @@ final class ProducerBatch {
         return closed || estimatedBytes(ratio) >= capacity;
     }
 
-    /** Takes no more records from now on. */
+    /** Takes no more records from now on. A full batch can wait long, and {@code buffer.memory} does not count a codec's memory. */
     void close() {
         closed = true;
+        builder.endRecords();
     }
 
     /** Sets the sequence numbers of its records, possibly again. Not while it is in flight. */

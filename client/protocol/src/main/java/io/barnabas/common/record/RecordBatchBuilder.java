@@ -255,6 +255,8 @@ public final class RecordBatchBuilder {
         throwIfImpossible(offset);
         if (count == 0) {
             start(timestamp);
+        } else if (records == null) {
+            throw new IllegalStateException("The records of the batch have been ended");
         }
         return (int) (offset - baseOffset);
     }
@@ -376,12 +378,21 @@ public final class RecordBatchBuilder {
         return built;
     }
 
-    private MemoryRecords finish() {
+    /** Ends the records, which frees the codec's memory. The header's fields can still be set. */
+    public void endRecords() {
+        if (records == null) {
+            return;
+        }
         try {
             records.close();
+            records = null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private MemoryRecords finish() {
+        endRecords();
         ByteBuffer batch = out.buffer();
         writeHeader(batch);
         return new MemoryRecords(batch);

@@ -3,8 +3,7 @@ package io.barnabas.common.record.compression;
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStream;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
-import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
-import java.io.BufferedOutputStream;
+import com.github.luben.zstd.util.Native;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,8 +11,6 @@ import java.nio.ByteBuffer;
 
 /** Zstandard frames (RFC 8878, KIP-110) by zstd-jni. */
 public final class Zstd {
-    private static final int PENDING_SIZE = 16 * 1024;
-
     private Zstd() {}
 
     /**
@@ -24,8 +21,8 @@ public final class Zstd {
      */
     public static OutputStream compress(OutputStream out, int level) throws IOException {
         try {
-            return new BufferedOutputStream(
-                    new ZstdOutputStreamNoFinalizer(out, RecyclingBufferPool.INSTANCE, level), PENDING_SIZE);
+            Native.load();
+            return new ZstdOutput(out, level);
         } catch (LinkageError e) {
             throw NativeLibrary.ZSTD.cannotLoad(e);
         }
