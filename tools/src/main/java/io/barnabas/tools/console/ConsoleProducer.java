@@ -5,7 +5,9 @@ import io.barnabas.cli.Syntax;
 import io.barnabas.cli.UsesCluster;
 import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientLogger;
+import io.barnabas.clients.producer.Callback;
 import io.barnabas.clients.producer.Producer;
+import io.barnabas.clients.producer.ProducerConfig;
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.serialization.Serializers;
 import io.barnabas.common.protocol.ApiException;
@@ -63,6 +65,7 @@ public final class ConsoleProducer extends Tool {
     /** Null unless the command copies records. */
     private volatile CopyOutcome outcome;
 
+    private BatchGrowth growth;
     private String lastHint;
 
     /** A failure that all records share for a moment. The producer would ask the brokers again for each one, which takes a second. */
@@ -94,6 +97,10 @@ public final class ConsoleProducer extends Tool {
         KeyValues.misspelt(readerSettings.keySet(), LineMessageReader.PROPERTIES)
                 .forEach(this::hint);
         Map<String, String> producerSettings = options.producerSettings(servers);
+        // The size of records that are compressed later says nothing about the speed of the network.
+        boolean mayGrow = !producerSettings.containsKey(ProducerConfig.BATCH_SIZE)
+                && producerSettings.get(ProducerConfig.COMPRESSION_TYPE).equals("none");
+        growth = new BatchGrowth(options.topic, mayGrow ? producerSettings : null);
         MessageReader lines = new LineMessageReader(options.topic, readerSettings, in, terminal ? out : null);
         MessageReader reader =
                 options.usesAvro() ? new AvroMessageReader(options.topic, lines, readerSettings, err::println) : lines;
@@ -165,7 +172,8 @@ public final class ConsoleProducer extends Tool {
     }
 
     /** Stops at the first failure, because each later record would leave a hole behind it. */
-    private void copy(MessageReader lines, CopyTarget target, Producer<byte[], byte[]> producer) throws IOException {
+    private void copy(MessageReader lines, CopyTarget target, Producer<byte[], byte[]> producer)
+            throws IOException, InterruptedException {
         outcome = new CopyOutcome();
         KeptPartitions kept = new KeptPartitions(producer, options.topic);
         ExactBytesReader reader =
@@ -177,12 +185,17 @@ public final class ConsoleProducer extends Tool {
                 break;
             }
             long line = reader.lineNumber();
+            int keyBytes = size(record.key());
+            int valueBytes = size(record.value());
             outcome.onSend(line);
             sent.incrementAndGet();
+            growth.beforeSend(producer);
             producer.send(record, (metadata, failure) -> {
-                if (failure != null && outcome.onFailure(line, failure)) {
-                    onFailure(record, failure);
-                } else if (failure != null) {
+                if (failure == null) {
+                    growth.onStored(metadata);
+                } else if (outcome.onFailure(line, failure)) {
+                    onFailure(keyBytes, valueBytes, failure);
+                } else {
                     failures.add(failure);
                 }
             });
@@ -209,29 +222,36 @@ public final class ConsoleProducer extends Tool {
                     throw e;
                 }
             } else if (denial != null && denial.untilNs() - System.nanoTime() > 0) {
-                onFailure(record, denial.failure());
+                onFailure(size(record.key()), size(record.value()), denial.failure());
             } else {
-                producer.send(record, (metadata, failure) -> onResult(record, failure));
+                growth.beforeSend(producer);
+                producer.send(record, onResult(record));
             }
         }
     }
 
-    private void onResult(ProducerRecord<byte[], byte[]> record, Exception failure) {
-        if (failure instanceof ApiException api && DENIALS.contains(api.error())) {
-            denial = new Denial(failure, System.nanoTime() + DENIAL_NS);
-        }
-        if (failure != null) {
-            onFailure(record, failure);
-        }
+    /** The callback keeps only the record's sizes. Otherwise each waiting record would be in memory twice. */
+    private Callback onResult(ProducerRecord<byte[], byte[]> record) {
+        int keyBytes = size(record.key());
+        int valueBytes = size(record.value());
+        return (metadata, failure) -> {
+            if (failure == null) {
+                growth.onStored(metadata);
+                return;
+            } else if (failure instanceof ApiException api && DENIALS.contains(api.error())) {
+                denial = new Denial(failure, System.nanoTime() + DENIAL_NS);
+            }
+            onFailure(keyBytes, valueBytes, failure);
+        };
     }
 
-    private void onFailure(ProducerRecord<byte[], byte[]> record, Exception failure) {
+    private void onFailure(int keyBytes, int valueBytes, Exception failure) {
         boolean shown = failures.add(failure);
         if (failure instanceof BootstrapException noBroker) {
             unreachable = noBroker;
         } else if (shown) {
-            String text = "Error when sending message to topic " + record.topic() + " with key: " + size(record.key())
-                    + ", value: " + size(record.value()) + " with error:";
+            String text = "Error when sending message to topic " + options.topic + " with key: " + shown(keyBytes)
+                    + ", value: " + shown(valueBytes) + " with error:";
             new ClientLogger("").error(LOGGER, text, ShownFailure.of(failure));
             hintOnce(Hints.of(failure, given().words()));
         }
@@ -247,7 +267,11 @@ public final class ConsoleProducer extends Tool {
         }
     }
 
-    private static String size(byte[] bytes) {
-        return bytes == null ? "null" : bytes.length + " bytes";
+    private static int size(byte[] field) {
+        return field == null ? -1 : field.length;
+    }
+
+    private static String shown(int size) {
+        return size < 0 ? "null" : size + " bytes";
     }
 }

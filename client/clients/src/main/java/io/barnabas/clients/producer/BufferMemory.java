@@ -20,7 +20,9 @@ final class BufferMemory {
     record Lease(byte[] buffer, int bytes) {}
 
     private final long total;
-    private final int usualBytes;
+
+    @GuardedBy("this")
+    private int usualBytes;
 
     @GuardedBy("this")
     private final Deque<byte[]> free = new ArrayDeque<>();
@@ -41,6 +43,11 @@ final class BufferMemory {
         this.total = total;
         this.usualBytes = usualBytes;
         this.available = total;
+    }
+
+    synchronized void setUsualBytes(int bytes) {
+        usualBytes = bytes;
+        free.clear();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.barnabas.clients.producer;
 
 import io.barnabas.clients.ClusterMetadata;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -10,7 +11,7 @@ import java.util.function.IntUnaryOperator;
  */
 final class StickyPartition {
     private final String topic;
-    private final int stickyBytes;
+    private final IntSupplier stickyBytes;
     private final PartitionChooser chooser;
     private final IntUnaryOperator queueLength;
     private final AtomicInteger current = new AtomicInteger(-1);
@@ -20,7 +21,7 @@ final class StickyPartition {
     /** Bytes appended since the partition was chosen. Guarded by the queue of the current partition. */
     private long bytes;
 
-    StickyPartition(String topic, int stickyBytes, PartitionChooser chooser, IntUnaryOperator queueLength) {
+    StickyPartition(String topic, IntSupplier stickyBytes, PartitionChooser chooser, IntUnaryOperator queueLength) {
         this.topic = topic;
         this.stickyBytes = stickyBytes;
         this.chooser = chooser;
@@ -45,7 +46,7 @@ final class StickyPartition {
 
     /** Switches to another partition when a new batch is needed, unless the current one has received too few bytes. */
     boolean maybeMoveOn(boolean batchFull, ClusterMetadata cluster) {
-        if (bytes < (batchFull ? stickyBytes / 2 : stickyBytes)) {
+        if (bytes < stickyBytes.getAsInt() / (batchFull ? 2 : 1)) {
             return false;
         }
         moveOn(cluster);
@@ -55,7 +56,7 @@ final class StickyPartition {
     /** Counts the bytes that have gone to the current partition. */
     void onAppended(int appended, boolean batchFull, ClusterMetadata cluster) {
         bytes += appended;
-        if (bytes >= 2L * stickyBytes || bytes >= stickyBytes && batchFull) {
+        if (bytes >= stickyBytes.getAsInt() * (batchFull ? 1L : 2L)) {
             moveOn(cluster);
         }
     }

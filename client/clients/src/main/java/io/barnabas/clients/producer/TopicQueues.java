@@ -2,6 +2,7 @@ package io.barnabas.clients.producer;
 
 import io.barnabas.common.TopicPartition;
 import java.util.Arrays;
+import java.util.function.IntSupplier;
 
 /** The queues of a topic's partitions, and statistics about its records. */
 final class TopicQueues {
@@ -12,7 +13,8 @@ final class TopicQueues {
     private volatile PartitionQueue[] byPartition = {};
     private volatile long lastUseMs;
 
-    TopicQueues(String topic, BatchOrder order, int stickyBytes, PartitionChooser chooser, CompressionRatio ratio) {
+    TopicQueues(
+            String topic, BatchOrder order, IntSupplier stickyBytes, PartitionChooser chooser, CompressionRatio ratio) {
         this.topic = topic;
         this.order = order;
         this.sticky = new StickyPartition(topic, stickyBytes, chooser, this::length);

@@ -18,6 +18,9 @@ import io.barnabas.common.protocol.ApiException;
 import io.barnabas.common.protocol.ApiKeys;
 import io.barnabas.common.protocol.ApiMessage;
 import io.barnabas.common.protocol.Errors;
+import io.barnabas.common.record.Compression;
+import io.barnabas.common.record.CompressionType;
+import io.barnabas.common.record.Header;
 import io.barnabas.common.record.MemoryRecords;
 import io.barnabas.common.record.Record;
 import io.barnabas.common.record.RecordBatch;
@@ -37,6 +40,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(30)
 class ProducerTest {
@@ -234,6 +239,35 @@ class ProducerTest {
             sendAll(producer, 40).forEach(CompletableFuture::join);
         }
         assertEquals(numbers(40), log.values());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1, 1", "false, 1, 10", "true, 1024, 10"})
+    void shouldRaiseTheBatchSizeOnlyWithIdempotenceAndRoomInTheBuffer(String idempotence, int partitions, int batches) {
+        try (Producer<String, String> producer = connect("linger.ms", "60000", "enable.idempotence", idempotence)) {
+            producer.raiseBatchSize(200_000, partitions);
+            for (int i = 0; i < 10; i++) {
+                producer.send(new ProducerRecord<>("orders", "x".repeat(10_000)));
+            }
+        }
+        assertEquals(10, log.values().size());
+        assertEquals(batches, log.requests);
+    }
+
+    @Test
+    void shouldCompressABatchThatIsFullBeforeItIsSent() {
+        byte[] buffer = new byte[1000];
+        ProducerBatch batch = new ProducerBatch(
+                null,
+                Compression.of(CompressionType.ZSTD),
+                buffer.length,
+                new BufferMemory.Lease(buffer, buffer.length),
+                0);
+        batch.tryAppend(new PendingRecord("orders", 0, 0, null, new byte[500], new Header[0], null, 600), 1);
+
+        batch.close();
+
+        assertEquals(batch.sizeInBytes(), batch.records().sizeInBytes());
     }
 
     @Test
