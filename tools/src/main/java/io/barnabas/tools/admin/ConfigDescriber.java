@@ -12,15 +12,18 @@ import io.barnabas.tools.Result;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Reads the settings of topics, groups, brokers and loggers. */
 final class ConfigDescriber {
+    private static final int ENTITIES_PER_REQUEST = 500;
     private static final int MAX_TOPIC_NAME_LENGTH = 249;
     private static final Pattern TOPIC_NAME = Pattern.compile("[a-zA-Z0-9._-]+");
 
@@ -53,9 +56,15 @@ final class ConfigDescriber {
             messages.println("The group '" + name + "' doesn't exist and doesn't have dynamic config.");
             return;
         }
-        for (String each : name == null ? all(type) : List.of(name)) {
+        List<String> names = name == null ? all(type) : List.of(name);
+        Map<ConfigResource, CompletableFuture<Config>> asked = Map.of();
+        for (int i = 0; i < names.size(); i++) {
+            String each = names.get(i);
             try {
-                found.accept(new EntityConfigs(type, each, all, entries(type, each, all)));
+                if (i % ENTITIES_PER_REQUEST == 0) {
+                    asked = ask(type, names.subList(i, Math.min(names.size(), i + ENTITIES_PER_REQUEST)));
+                }
+                found.accept(new EntityConfigs(type, each, all, select(asked, type, each, all)));
             } catch (ExecutionException | RuntimeException e) {
                 // Apache's command prints the heading before it asks. It also names the entity that has failed.
                 messages.println(EntityConfigs.heading(type, each, all));
@@ -106,17 +115,33 @@ final class ConfigDescriber {
      * @param name the empty one for the default of all brokers
      */
     List<ConfigEntry> entries(String type, String name, boolean all) throws ExecutionException, InterruptedException {
-        if (!name.isEmpty()) {
-            if (type.equals(ConfigCommandOptions.TOPICS)) {
-                throwIfNoTopicName(name);
-            } else if (!type.equals(ConfigCommandOptions.GROUPS)) {
-                throwIfNoBroker(name);
+        return select(ask(type, List.of(name)), type, name, all);
+    }
+
+    private Map<ConfigResource, CompletableFuture<Config>> ask(String type, List<String> names)
+            throws ExecutionException, InterruptedException {
+        List<ConfigResource> resources = new ArrayList<>();
+        for (String name : names) {
+            if (!name.isEmpty()) {
+                if (type.equals(ConfigCommandOptions.TOPICS)) {
+                    throwIfNoTopicName(name);
+                } else if (!type.equals(ConfigCommandOptions.GROUPS)) {
+                    throwIfNoBroker(name);
+                }
             }
+            resources.add(resource(type, name));
         }
-        ConfigResource resource = new ConfigResource(ConfigCommandOptions.resourceType(type), name);
-        Config config = admin.describeConfigs(List.of(resource), DescribeConfigsOptions.DEFAULT.includeSynonyms(true))
-                .get(resource)
-                .get();
+        return admin.describeConfigs(resources, DescribeConfigsOptions.DEFAULT.includeSynonyms(true));
+    }
+
+    private static ConfigResource resource(String type, String name) {
+        return new ConfigResource(ConfigCommandOptions.resourceType(type), name);
+    }
+
+    private static List<ConfigEntry> select(
+            Map<ConfigResource, CompletableFuture<Config>> asked, String type, String name, boolean all)
+            throws ExecutionException, InterruptedException {
+        Config config = asked.get(resource(type, name)).get();
         ConfigEntry.Source wanted = all ? null : source(type, name);
         List<ConfigEntry> entries = new ArrayList<>();
         for (ConfigEntry entry : config.entries()) {

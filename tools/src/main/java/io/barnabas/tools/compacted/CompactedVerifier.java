@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** Compares the replicas of compacted topics once, one partition at a time, and prints what differs. */
@@ -40,13 +41,13 @@ public final class CompactedVerifier {
 
     /** Compares those of the topics that are compacted. Returns true if all their replicas were compared, and none differs. */
     public boolean run(Admin admin, List<TopicDescription> topics) throws InterruptedException, IOException {
+        Map<ConfigResource, CompletableFuture<Config>> configs = admin.describeConfigs(
+                topics.stream().map(CompactedVerifier::resource).toList());
         for (TopicDescription topic : topics.stream()
                 .sorted(Comparator.comparing(TopicDescription::name))
                 .toList()) {
-            ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
             try {
-                Config config =
-                        admin.describeConfigs(List.of(resource)).get(resource).get();
+                Config config = configs.get(resource(topic)).get();
                 if (config.get("cleanup.policy").value().contains("compact")) {
                     for (TopicPartitionInfo info : topic.partitions()) {
                         compare(new TopicPartition(topic.name(), info.partition()), topic.topicId(), info);
@@ -64,6 +65,10 @@ public final class CompactedVerifier {
                     "For the cure, see \"Replicas of a compacted topic differ\" in docs/repair/troubleshooting.md.");
         }
         return different + notCompared == 0;
+    }
+
+    private static ConfigResource resource(TopicDescription topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
     }
 
     private void compare(TopicPartition partition, Uuid topicId, TopicPartitionInfo info) throws IOException {

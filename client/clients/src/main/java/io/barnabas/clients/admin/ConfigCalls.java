@@ -102,8 +102,9 @@ final class ConfigCalls {
 
     private static void settle(
             Futures<ConfigResource, Config> futures, List<ConfigResource> group, List<DescribeConfigsResult> results) {
+        Map<Map.Entry<Byte, String>, ConfigResource> asked = byTypeAndName(group);
         for (DescribeConfigsResult result : results) {
-            ConfigResource resource = find(group, result.resourceType(), result.resourceName());
+            ConfigResource resource = find(asked, result.resourceType(), result.resourceName());
             Errors error = Errors.forCode(result.errorCode());
             if (error == Errors.NONE) {
                 List<ConfigEntry> entries = new ArrayList<>(result.configs().size());
@@ -158,11 +159,12 @@ final class ConfigCalls {
                                     version -> request,
                                     IncrementalAlterConfigsResponseData::new),
                             response -> {
+                                Map<Map.Entry<Byte, String>, ConfigResource> sent = byTypeAndName(group);
                                 for (AlterConfigsResourceResponse result :
                                         ((IncrementalAlterConfigsResponseData) response).responses()) {
                                     settle(
                                             futures,
-                                            find(group, result.resourceType(), result.resourceName()),
+                                            find(sent, result.resourceType(), result.resourceName()),
                                             result.errorCode(),
                                             result.errorMessage());
                                 }
@@ -199,11 +201,12 @@ final class ConfigCalls {
                             target,
                             new RequestSpec(ApiKeys.ALTER_CONFIGS, version -> request, AlterConfigsResponseData::new),
                             response -> {
+                                Map<Map.Entry<Byte, String>, ConfigResource> sent = byTypeAndName(group);
                                 for (AlterConfigsResponseData.AlterConfigsResourceResponse result :
                                         ((AlterConfigsResponseData) response).responses()) {
                                     settle(
                                             futures,
-                                            find(group, result.resourceType(), result.resourceName()),
+                                            find(sent, result.resourceType(), result.resourceName()),
                                             result.errorCode(),
                                             result.errorMessage());
                                 }
@@ -262,12 +265,17 @@ final class ConfigCalls {
         return ofOneBroker ? new Target.Broker(Integer.parseInt(resource.name())) : usual;
     }
 
-    private static ConfigResource find(List<ConfigResource> group, byte type, String name) {
-        for (ConfigResource resource : group) {
-            if (resource.type().id() == type && resource.name().equals(name)) {
-                return resource;
-            }
+    private static Map<Map.Entry<Byte, String>, ConfigResource> byTypeAndName(List<ConfigResource> group) {
+        Map<Map.Entry<Byte, String>, ConfigResource> index = new HashMap<>();
+        group.forEach(resource -> index.put(Map.entry(resource.type().id(), resource.name()), resource));
+        return index;
+    }
+
+    private static ConfigResource find(Map<Map.Entry<Byte, String>, ConfigResource> asked, byte type, String name) {
+        ConfigResource resource = asked.get(Map.entry(type, name));
+        if (resource == null) {
+            throw Errors.UNKNOWN_SERVER_ERROR.exception("An answer about a resource that was not asked for: " + name);
         }
-        throw Errors.UNKNOWN_SERVER_ERROR.exception("An answer about a resource that was not asked for: " + name);
+        return resource;
     }
 }
