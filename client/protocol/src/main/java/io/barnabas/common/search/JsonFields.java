@@ -44,18 +44,31 @@ public final class JsonFields {
         } catch (IOException e) {
             return null;
         }
-        StringBuilder out = new StringBuilder(text.length());
-        boolean isInString = false;
-        boolean isEscaped = false;
+        StringBuilder out = new StringBuilder();
+        int copied = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            isInString ^= c == '"' && !isEscaped;
-            isEscaped = c == '\\' && !isEscaped;
-            if (isInString || c > ' ') {
-                out.append(c);
+            if (c == '"') {
+                i = endOfString(text, i);
+            } else if (c <= ' ') {
+                out.append(text, copied, i);
+                copied = i + 1;
             }
         }
-        return out.toString();
+        return copied == 0 ? text : out.append(text, copied, text.length()).toString();
+    }
+
+    /** The index of the quote that ends the string with this first quote. It is the next one after an even number of backslashes. */
+    private static int endOfString(String json, int start) {
+        for (int end = json.indexOf('"', start + 1); ; end = json.indexOf('"', end + 1)) {
+            int backslashes = 0;
+            while (json.charAt(end - backslashes - 1) == '\\') {
+                backslashes++;
+            }
+            if (backslashes % 2 == 0) {
+                return end;
+            }
+        }
     }
 
     /** A sentence with the place of the first mistake, after a space. It is empty if the text begins with valid JSON. */

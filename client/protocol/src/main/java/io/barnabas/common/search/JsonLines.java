@@ -1,13 +1,13 @@
 package io.barnabas.common.search;
 
-import io.barnabas.common.Json;
 import io.barnabas.common.search.Message.Field;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.Base64;
+import java.util.StringJoiner;
 
 /** Writes a message in the format "JSON Lines" or "Exact bytes". */
 public final class JsonLines {
+    private static final int LINE_CHARS = 512;
+
     private JsonLines() {}
 
     /**
@@ -17,59 +17,70 @@ public final class JsonLines {
      * @param decoder null for the exact bytes, as text or in Base64
      */
     public static String line(String topic, Message message, MessageDecoder decoder) {
-        Map<String, Object> line = new LinkedHashMap<>();
+        // A map and a generator for each line would take more time than the decoding.
+        StringBuilder line = new StringBuilder(LINE_CHARS).append('{');
         if (topic != null) {
-            line.put("topic", topic);
+            line.append("\"topic\":").append(JsonFields.quote(topic)).append(',');
         }
-        line.put("partition", message.partition());
-        line.put("offset", message.offset());
-        line.put("timestamp", message.timestamp());
+        line.append("\"partition\":").append(message.partition());
+        line.append(",\"offset\":").append(message.offset());
+        line.append(",\"timestamp\":").append(message.timestamp());
         if (message.state() != CommitState.COMMITTED) {
-            line.put("transaction", message.state().label());
+            add(line, "transaction", JsonFields.quote(message.state().label()));
         }
         if (message.value() != null) {
             if (decoder == null) {
-                put(line, "key", message.key());
-                put(line, "value", message.value());
+                add(line, "key", message.key());
+                add(line, "value", message.value());
             } else {
-                put(line, "key", decoder.key(message));
-                put(line, "value", decoder.value(message));
+                add(line, "key", decoder.key(message));
+                add(line, "value", decoder.value(message));
             }
-            line.put("headers", headers(message));
+            add(line, "headers", headers(message));
             if (!message.isWhole()) {
-                line.put("cut", true);
+                add(line, "cut", "true");
             }
         }
         if (!message.note().isEmpty()) {
-            line.put("note", message.note());
+            add(line, "note", JsonFields.quote(message.note()));
         }
-
-        return Json.text(line) + "\n";
+        return line.append("}\n").toString();
     }
 
-    private static void put(Map<String, Object> line, String name, DecodedField field) {
+    private static void add(StringBuilder object, String name, String json) {
+        object.append(",\"").append(name).append("\":").append(json);
+    }
+
+    private static void add(StringBuilder object, String name, DecodedField field) {
         if (field.isMissing() || field.text() != null) {
-            line.put(name, field.isMissing() ? null : new Json.Raw(field.json()));
+            add(object, name, field.isMissing() ? "null" : field.json());
         } else {
-            line.put(name + "Base64", field.stored().bytes());
-            line.put(name + "Error", field.note().isEmpty() ? "binary" : field.note());
+            addBase64(object, name, field.stored());
+            add(object, name + "Error", JsonFields.quote(field.note().isEmpty() ? "binary" : field.note()));
         }
     }
 
-    private static Map<String, Object> put(Map<String, Object> object, String name, Field field) {
+    private static void add(StringBuilder object, String name, Field field) {
         String text = field.size() < 0 ? null : field.text();
         if (text == null && field.size() >= 0) {
-            object.put(name + "Base64", field.bytes());
+            addBase64(object, name, field);
         } else {
-            object.put(name, text);
+            add(object, name, text == null ? "null" : JsonFields.quote(text));
         }
-        return object;
     }
 
-    /** The objects of the array {@code headers}. */
-    public static List<Map<String, Object>> headers(Message message) {
-        return message.headers().stream()
-                .map(header -> put(new LinkedHashMap<>(Map.of("name", header.name())), "value", header.value()))
-                .toList();
+    private static void addBase64(StringBuilder object, String name, Field field) {
+        add(object, name + "Base64", '"' + Base64.getEncoder().encodeToString(field.bytes()) + '"');
+    }
+
+    /** The array {@code headers}. */
+    public static String headers(Message message) {
+        StringJoiner array = new StringJoiner(",", "[", "]");
+        for (Message.MessageHeader header : message.headers()) {
+            StringBuilder object = new StringBuilder("{\"name\":").append(JsonFields.quote(header.name()));
+            add(object, "value", header.value());
+            array.add(object.append('}'));
+        }
+        return array.toString();
     }
 }

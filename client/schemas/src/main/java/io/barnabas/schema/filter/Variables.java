@@ -2,6 +2,7 @@ package io.barnabas.schema.filter;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonParser.NumberType;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
@@ -18,6 +19,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +103,7 @@ final class Variables implements CelVariableResolver {
             return content.text() == null ? NullValue.NULL_VALUE : content.text();
         }
         try (JsonParser json = PARSERS.createParser(content.text())) {
-            Object value = json.nextToken() == null
-                    ? null
-                    : parse(json, content.names(), isWhole || content.names() != FieldNames.NONE);
+            Object value = json.nextToken() == null ? null : parse(json, content.names(), isWhole);
             return value != null && json.nextToken() == null ? value : content.text();
         } catch (StreamConstraintsException | NumberFormatException e) {
             failure = Outcome.OVER_LIMIT;
@@ -119,10 +119,12 @@ final class Variables implements CelVariableResolver {
         return switch (json.currentToken()) {
             case START_OBJECT -> {
                 Map<String, Object> members = new LinkedHashMap<>();
+                Set<String> wanted = isWhole ? null : namesInJson(names);
                 for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
                     json.nextToken();
-                    if (isWhole || usedNames.contains(name)) {
-                        members.put(name, parse(json, names.inside(name), true));
+                    if (isWhole || wanted.contains(name)) {
+                        boolean isScalar = json.currentToken().isScalarValue();
+                        members.put(name, parse(json, isScalar ? FieldNames.NONE : names.inside(name), true));
                     } else {
                         json.skipChildren();
                     }
@@ -140,12 +142,25 @@ final class Variables implements CelVariableResolver {
                 }
                 yield elements;
             }
-            case VALUE_NUMBER_INT -> integer(json.getBigIntegerValue());
+            case VALUE_NUMBER_INT ->
+                json.getNumberType() == NumberType.BIG_INTEGER
+                        ? integer(json.getBigIntegerValue())
+                        : Long.valueOf(json.getLongValue());
             case VALUE_NUMBER_FLOAT -> Comparisons.decimal(json.getText());
             case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
             case VALUE_NULL -> NullValue.NULL_VALUE;
             default -> json.getText();
         };
+    }
+
+    /** The members of an object that the expression can select, by their declared name or by that in JSON. */
+    private Set<String> namesInJson(FieldNames names) {
+        if (names == FieldNames.NONE) {
+            return usedNames;
+        }
+        Set<String> both = new HashSet<>(usedNames);
+        usedNames.forEach(name -> both.add(names.inJson(name)));
+        return both;
     }
 
     /** CEL's integers have 64 bits. */

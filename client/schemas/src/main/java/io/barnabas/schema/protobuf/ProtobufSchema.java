@@ -34,6 +34,8 @@ public final class ProtobufSchema implements ParsedSchema {
 
     private final ExtensionRegistry extensions;
     private final String canonicalText;
+    /** Nearly every record names the same message as the one before. */
+    private volatile Found lastFound;
 
     private ProtobufSchema(SchemaText text) {
         Linker linker = new Linker();
@@ -90,6 +92,17 @@ public final class ProtobufSchema implements ParsedSchema {
      */
     public List<Descriptor> messages(List<Integer> indexes) throws InvalidSchemaException {
         throwIfNotLinked();
+        Found last = lastFound;
+        if (last == null || !last.indexes().equals(indexes)) {
+            last = new Found(List.copyOf(indexes), find(indexes));
+            lastFound = last;
+        }
+        return last.messages();
+    }
+
+    private record Found(List<Integer> indexes, List<Descriptor> messages) {}
+
+    private List<Descriptor> find(List<Integer> indexes) {
         List<Message> found = at(
                 indexes.get(0),
                 file.written().getMessageTypeList(),

@@ -205,12 +205,11 @@ final class JsonToAvro {
 
     private void writeRecord(Schema schema, JsonNode value, String path) throws IOException {
         require(value.isObject(), "an object with the fields of " + schema.getFullName(), value, path);
-        Set<String> unknown = new HashSet<>();
-        value.fieldNames().forEachRemaining(unknown::add);
+        int known = 0;
         for (Schema.Field field : schema.getFields()) {
             JsonNode fieldValue = value.get(field.name());
-            unknown.remove(field.name());
             if (fieldValue != null) {
+                known++;
                 write(field.schema(), fieldValue, path + "." + field.name());
             } else if (field.hasDefaultValue()) {
                 // Avro's own conversion of defaults has no limits.
@@ -221,7 +220,10 @@ final class JsonToAvro {
                 throw new RecordFormatException("Field " + (path + "." + field.name()).substring(1) + " is missing");
             }
         }
-        if (!unknown.isEmpty()) {
+        if (known < value.size()) {
+            Set<String> unknown = new HashSet<>();
+            value.fieldNames().forEachRemaining(unknown::add);
+            schema.getFields().forEach(field -> unknown.remove(field.name()));
             throw new RecordFormatException(schema.getFullName() + " has no field " + String.join(", ", unknown));
         }
     }

@@ -16,7 +16,9 @@ record ProtobufFieldNames(Descriptor message, Map<Descriptor, Map<String, FieldD
     @Override
     public String inJson(String name) {
         FieldDescriptor field = isMap() ? null : message.findFieldByName(name);
-        return field == null || byJsonName().containsKey(name) ? name : field.getJsonName();
+        return field == null || field.getJsonName().equals(name) || byJsonName().containsKey(name)
+                ? name
+                : field.getJsonName();
     }
 
     @Override

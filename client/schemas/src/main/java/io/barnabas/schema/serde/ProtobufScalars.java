@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.Descriptors.FieldDescriptor.Type;
-import java.math.BigInteger;
 import java.util.Base64;
 
 /** Protobuf's simple types in JSON. Numbers of 64 bits are strings, because JavaScript would round them. */
@@ -34,7 +34,7 @@ final class ProtobufScalars {
                 array.set(i, withNumbers(array.get(i)));
             }
         }
-        return node instanceof Digits ? JSON.numberNode(new BigInteger(node.textValue())) : node;
+        return node instanceof Digits ? JSON.rawValueNode(new RawValue(node.textValue())) : node;
     }
 
     /** The default value. */

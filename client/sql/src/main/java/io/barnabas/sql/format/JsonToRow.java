@@ -84,9 +84,12 @@ final class JsonToRow {
 
     /** An escape in JSON can name half of a character, for which Flink would store a question mark. */
     private static StringData string(String text) {
-        return text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)
-                ? null
-                : StringData.fromString(text);
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i))) {
+                return null;
+            }
+        }
+        return StringData.fromString(text);
     }
 
     private static String text(JsonNode value) {

@@ -1,6 +1,5 @@
 package io.barnabas.console.messages;
 
-import io.barnabas.common.Json;
 import io.barnabas.common.search.CommitState;
 import io.barnabas.common.search.DecodedField;
 import io.barnabas.common.search.JsonLines;
@@ -12,8 +11,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Writes the decoded messages of a download as CSV (RFC 4180), in which a spreadsheet finds no formula.
@@ -25,6 +24,8 @@ record Csv(MessageDecoder decoder, List<String> columns, boolean hasStates) impl
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     /** Columns can contain each other, so a row could be many times as large as its message. Excel's cells hold little more. */
     private static final int MAX_COLUMN_CHARS = 32_000;
+    /** Those that every file has. */
+    private static final int USUAL_COLUMNS = 7;
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d++(\\.\\d++)?([eE][-+]?\\d++)?");
     /**
@@ -93,12 +94,7 @@ record Csv(MessageDecoder decoder, List<String> columns, boolean hasStates) impl
             }
         }
         cells.add(text("value", value, notes));
-        cells.add(
-                message.headers().isEmpty()
-                        ? ""
-                        : JsonLines.headers(message).stream()
-                                .map(Json::text)
-                                .collect(Collectors.joining(",", "[", "]")));
+        cells.add(message.headers().isEmpty() ? "" : JsonLines.headers(message));
         if (value.isMissing()) {
             notes.add("Tombstone");
         }
@@ -133,13 +129,24 @@ record Csv(MessageDecoder decoder, List<String> columns, boolean hasStates) impl
     }
 
     private String row(List<String> cells) {
-        return cells.stream().map(Csv::cell).collect(Collectors.joining(","))
-                + ",".repeat(titles().size() - cells.size()) + "\r\n";
+        StringJoiner row = new StringJoiner(",", "", "\r\n");
+        int count = USUAL_COLUMNS + (hasStates ? 1 : 0) + columns.size();
+        for (int i = 0; i < count; i++) {
+            row.add(i < cells.size() ? cell(cells.get(i)) : "");
+        }
+        return row.toString();
     }
 
     static String cell(String text) {
-        return text.isEmpty() || NUMBER.matcher(text).matches()
-                ? text
-                : '"' + FORMULA.matcher(text).replaceAll("'").replace("\"", "\"\"") + '"';
+        if (text.isEmpty() || NUMBER.matcher(text).matches()) {
+            return text;
+        }
+        // The pattern would take a third of a download's time, and most cells have no place at which it could match.
+        boolean isHarmless = (Character.isLetterOrDigit(text.charAt(0)) || text.charAt(0) == '{')
+                && text.indexOf(';') < 0
+                && text.indexOf('\t') < 0
+                && text.indexOf('\r') < 0
+                && text.indexOf('\n') < 0;
+        return '"' + (isHarmless ? text : FORMULA.matcher(text).replaceAll("'")).replace("\"", "\"\"") + '"';
     }
 }

@@ -32,6 +32,8 @@ final class Download implements Body {
     private static final Logger LOG = LoggerFactory.getLogger(Download.class);
     private static final int FETCH_BYTES = 256 << 10;
     private static final int PART_BYTES = 1 << 20;
+    /** Each part costs a thread and a write. */
+    private static final int READS_PER_PART = 16;
     // The limits for counting the messages in or after open transactions.
     private static final long COUNT_BYTES = 64 << 20;
     private static final long COUNT_MS = 2_000;
@@ -138,9 +140,14 @@ final class Download implements Body {
         made = result;
     }
 
-    /** Reads until there is a line. So a download whose client has left ends soon, unless its filter finds nothing. */
+    /**
+     * Reads until there is a line, and then only a few more times. So a download whose client has left ends soon, unless its filter finds
+     * nothing. The part keeps room for a whole fetch, because the rest of one would be fetched again.
+     */
     private void read() {
-        while (!positions.isEmpty() && part.size() == 0) {
+        for (int reads = 0;
+                !positions.isEmpty() && (part.size() == 0 || (reads < READS_PER_PART && part.size() < PART_BYTES / 2));
+                reads++) {
             int partition = positions.firstKey();
             if (positions.get(partition) >= ends.get(partition)) {
                 positions.remove(partition);
