@@ -17,7 +17,7 @@ unfinished=$archive.$$-$RANDOM
 trap 'rm -f "$unfinished" "$lock"' EXIT
 
 # A server is starting, and others often follow. Wait, so that they get the CPU first.
-case $role in tool | sql) ;; *) sleep "${BARNABAS_CDS_DELAY:-5}" ;; esac
+case $role in tool | search | sql) ;; *) sleep "${BARNABAS_CDS_DELAY:-5}" ;; esac
 
 # The class path at run time must begin with this one, which the JVM checks when it maps the archive. Only the G1 collector can
 # write heap objects (strings, constant pools, the module graph) into an archive. The serial collector loads them from JDK 17 on.

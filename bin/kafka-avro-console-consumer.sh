@@ -5,5 +5,4 @@ case "$*" in
   *--formatter[\ =]*) formatter=() ;;
   *) formatter=(--formatter io.confluent.kafka.formatter.AvroMessageFormatter) ;;
 esac
-: "${KAFKA_HEAP_OPTS:=-Xmx512M}"; export KAFKA_HEAP_OPTS
 exec "$(dirname "$0")/kafka-run-class.sh" io.barnabas.tools.console.ConsoleConsumer "${formatter[@]}" "$@"

@@ -5,5 +5,4 @@ case "$*" in
   *--line-reader[\ =]*) reader=() ;;
   *) reader=(--line-reader io.confluent.kafka.formatter.AvroMessageReader) ;;
 esac
-: "${KAFKA_HEAP_OPTS:=-Xmx512M}"; export KAFKA_HEAP_OPTS
 exec "$(dirname "$0")/kafka-run-class.sh" io.barnabas.tools.console.ConsoleProducer "${reader[@]}" "$@"

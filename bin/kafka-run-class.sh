@@ -142,7 +142,7 @@ add_jars() {
 find_jars() {
   jars=() other_jars=()
   add_jars "$libs"
-  case $1 in registry) add_jars "$libs/schemas" ;; connect | sql) add_jars "$own_libs/$1" ;; esac
+  case $1 in registry | search) add_jars "$libs/schemas" ;; connect | sql) add_jars "$own_libs/$1" ;; esac
 }
 
 # make_archive ROLE: call it in a sub-shell. It replaces that shell, which "ps" would show as a second server.
@@ -158,7 +158,7 @@ if $cds_only; then
   fi
   export BARNABAS_CDS_NICE=${BARNABAS_CDS_NICE:-0} BARNABAS_CDS_DELAY=0
   makers=()
-  for role in zookeeper broker registry tool; do
+  for role in zookeeper broker registry tool search; do
     make_archive $role &
     makers+=($!)
   done
@@ -178,12 +178,12 @@ case $class in
   *) role=tool ;;
 esac
 
-# has_console_option NAMES: true if a console command has one of these options. An option may begin with a pasted dash.
-command_words="$* "
-has_console_option() {
-  local option="[^[:alnum:]. ]($1)[ =]"
-  [[ $class = io.barnabas.tools.console.* && $command_words =~ $option ]]
-}
+# These commands can get millions of records, or thousands of classes to scan.
+case $class in
+  io.barnabas.tools.console.* | io.barnabas.tools.load.* | *.TopicBackupCommand | *.DumpLogSegments | *.ReplicaVerificationTool | \
+    *SqlMain | *.ConnectPluginPath) has_large_input=true ;;
+  *) has_large_input=false ;;
+esac
 
 # Apache's Connect and Flink run on their own jars, and one folder of ours. They are installed when they are first needed.
 own_libs=$libs
@@ -213,8 +213,12 @@ start_file=
 [[ $daemon = false || $role = tool || $role = sql ]] || start_file=$LOG_DIR/.$name-start.$$
 [ $role != zookeeper ] || log4j_opts+=(-Dkafka.logs.name=zookeeper)
 if [ -z "${KAFKA_HEAP_OPTS-}" ]; then
-  # Apache's maximum for Connect. Most workers need a tenth of it, so they begin small.
-  if [ $role = connect ]; then KAFKA_HEAP_OPTS="-Xms32M -Xmx2G"; else KAFKA_HEAP_OPTS="-Xmx256M"; fi
+  # The maxima are Apache's. A heap that begins small grows only as far as it must, and most workers need a tenth of theirs.
+  case $role:$has_large_input in
+    connect:*) KAFKA_HEAP_OPTS="-Xms32M -Xmx2G" ;;
+    *:true) KAFKA_HEAP_OPTS="-Xms48M -Xmx512M" ;;
+    *) KAFKA_HEAP_OPTS="-Xmx256M" ;;
+  esac
 fi
 
 # All options of the operator, in the order in which the JVM reads them. Our defaults must not contradict any of them.
@@ -232,24 +236,32 @@ has_small_heap() {
   ((10#${BASH_REMATCH[2]} << bits <= 2 << 30))
 }
 
+# Only optimized code uses the processor's instructions for AES-GCM. Until then TLS needs several times the CPU time.
+# optimize_ciphers_after SHARE: lets the JVM optimize them after this share of the usual number of calls.
+optimize_ciphers_after() {
+  local name
+  KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:CompileCommand=quiet"
+  for name in CounterMode GCTR GHASH; do
+    KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.$name::*,$1"
+  done
+}
+
 if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
   # The JVM refuses to start with two collectors.
   collector=-XX:+UseG1GC
   named=' -XX:(\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)|-UseG1)GC '
   [[ $options =~ $named ]] && collector=
   less_inlining="-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8"
-  if [[ $role = tool || $role = sql ]]; then
+  if $has_large_input; then
+    # G1 would fill most of the heap with garbage, whereas the serial collector grows it only for live objects. The optimizing
+    # compiler waits for ten times the usual number of calls, so that it works on large input, and not on the start.
+    KAFKA_JVM_PERFORMANCE_OPTS="${collector:+-XX:+UseSerialGC} -XX:-UsePerfData $less_inlining"
+    KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000"
+    optimize_ciphers_after 0.005
+  elif [ $role = tool ]; then
     # On JDK 17 only G1 maps the heap objects of the class-data archive, which saves a fifth of a command's CPU time. G1 starts
-    # its threads on demand. Commands end too soon to gain from a jps entry or from the optimizing compiler. Only the performance
-    # tests, the backup of topics and searches keep that compiler.
-    # G1 would fill most of the backup's heap with garbage, whereas the serial collector grows the heap only for live objects.
-    [[ -n $collector && $class = *.TopicBackupCommand ]] && collector=-XX:+UseSerialGC
-    KAFKA_JVM_PERFORMANCE_OPTS="$collector -XX:-UsePerfData"
-    case $class in *Performance | *.TopicBackupCommand) ;; *) KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:TieredStopAtLevel=1" ;; esac
-    # Searching or copying a million records takes a third less CPU time with the serial collector and the optimizing compiler.
-    if has_console_option 'text|filter|exact-bytes'; then
-      KAFKA_JVM_PERFORMANCE_OPTS="${collector:+-XX:+UseSerialGC} -XX:-UsePerfData $less_inlining"
-    fi
+    # its threads on demand. These commands end too soon to gain from a jps entry or from the optimizing compiler.
+    KAFKA_JVM_PERFORMANCE_OPTS="$collector -XX:-UsePerfData -XX:TieredStopAtLevel=1"
   else
     # A broker has few long-lived objects (6 MB after 1 GB of traffic), so the serial collector pauses for a millisecond. It needs
     # no threads and no memory of its own. But its pauses grow with the heap. So a large heap gets G1 with Apache's goals, and so
@@ -270,11 +282,7 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
     # The first time stamp of the log would load the locale data of CLDR, which takes 50 ms. Java 21 warns of the older data,
     # and plugins of Connect may depend on CLDR.
     [[ $role = connect || $java_major -ge 21 ]] || KAFKA_JVM_PERFORMANCE_OPTS+=" -Djava.locale.providers=COMPAT"
-    # Only optimized code uses the processor's instructions for AES-GCM. Until then TLS needs several times the CPU time.
-    KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:CompileCommand=quiet"
-    for cipher_class in CounterMode GCTR GHASH; do
-      KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.$cipher_class::*,0.05"
-    done
+    optimize_ciphers_after 0.05
   fi
   # To find leaks, Netty records a stack trace for one buffer in 128. Only tests need that.
   [ $role = broker ] && KAFKA_JVM_PERFORMANCE_OPTS+=" -Dio.netty.leakDetection.level=disabled"
@@ -326,12 +334,14 @@ plugin_of_apache='(kafka\.metrics\.reporters|remote\.log\.storage\.manager\.clas
 # So are those of Apache's deserializers that the console consumers do not have built in.
 plugin_of_apache+='|(List|Windowed)Deserializer|deserializer\.encoding'
 
-find_jars $role
-# The console tools need the libraries for schemas with Confluent's formatter or reader, and for a search.
-if [[ $role = tool && $* = *io.confluent.kafka.formatter.* ]] ||
-  has_console_option 'since|last|until|until-end|key|text|filter|json|exact-bytes|key-format|value-format'; then
-  add_jars "$libs/schemas"
+# The console tools need the libraries for schemas with Confluent's formatter or reader, and for a search. They then have a class path
+# and a class-data archive of their own. An option may begin with a pasted dash.
+jar_set=$role
+search_option='[^[:alnum:]. ](since|last|until|until-end|key|text|filter|json|exact-bytes|key-format|value-format)[ =]'
+if [[ $role = tool && $* = *io.confluent.kafka.formatter.* ]] || [[ $class = io.barnabas.tools.console.* && "$* " =~ $search_option ]]; then
+  jar_set=search
 fi
+find_jars $jar_set
 [[ $class != *.ResourcesCommand ]] || add_jars "$libs/yaml"
 
 # The class of an application may come with another release of Apache's jars, so only our own classes get the component.
@@ -367,7 +377,7 @@ locale_opts=
 
 # find_archive FOLDER: sets archive, and fails if that is missing or older than a jar.
 find_archive() {
-  archive=$1/$role-$java_version$java_build.jsa
+  archive=$1/$jar_set-$java_version$java_build.jsa
   [ -r "$archive" ] || return 1
   for jar in "${jars[@]}"; do [ ! "$jar" -nt "$archive" ] || return 1; done
 }
@@ -390,7 +400,7 @@ elif find_archive "$libs/cds" || { find_cds_dir && find_archive "$cds_dir" && [ 
   esac
 elif [ -n "${BARNABAS_NO_CDS-}" ] || ! find_cds_dir || ! can_write_cds_dir; then
   : # Every start is slower, but works.
-elif [[ -r $libs/cds/$role.classlist || -r $cds_dir/$role.classlist ]]; then
+elif [[ -r $libs/cds/$jar_set.classlist || -r $cds_dir/$jar_set.classlist ]]; then
   # First run with this JDK, or with these jars: make the archive for the next one.
   needs_archive=true
 elif [[ $role = connect || $role = sql ]]; then
@@ -491,9 +501,9 @@ if $daemon; then
   # Not in the background, so that the server is the only process that is left.
   if $needs_archive; then
     echo "Preparing a file that makes later starts of $name faster (once; a few seconds)" >&2
-    (BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0 make_archive $role) < /dev/null > /dev/null 2>&1 || :
+    (BARNABAS_CDS_NICE=0 BARNABAS_CDS_DELAY=0 make_archive $jar_set) < /dev/null > /dev/null 2>&1 || :
   fi
 else
-  ! $needs_archive || (make_archive $role < /dev/null > /dev/null 2>&1 &)
+  ! $needs_archive || (make_archive $jar_set < /dev/null > /dev/null 2>&1 &)
   exec "$java" "$@"
 fi

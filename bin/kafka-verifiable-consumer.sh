@@ -1,4 +1,3 @@
 #!/usr/bin/env bash
 [ ! -L "$0" ] || exec "$(readlink -f "$0")" "$@"
-: "${KAFKA_HEAP_OPTS:=-Xmx512M}"; export KAFKA_HEAP_OPTS
 exec "$(dirname "$0")/kafka-run-class.sh" io.barnabas.tools.load.VerifiableConsumer "$@"

@@ -35,11 +35,11 @@ fail() {
   exit 1
 }
 
-# free_port N: prints a port whose remainder by 4 is N. A port looks free until its server starts, so two could get the same one.
+# free_port N: prints a port whose remainder by 5 is N. A port looks free until its server starts, so two could get the same one.
 free_port() {
   local port
   for _ in {1..50}; do
-    port=$((20000 + RANDOM % 3000 * 4 + $1))
+    port=$((20000 + RANDOM % 2400 * 5 + $1))
     listens 127.0.0.1 "$port" || { echo "$port"; return; }
   done
   return 1
@@ -55,8 +55,8 @@ wait_for() {
   done
 }
 
-zookeeper_port=$(free_port 0) && broker_port=$(free_port 1) && http_port=$(free_port 2) && registry_port=$(free_port 3) ||
-  fail "no free port found"
+zookeeper_port=$(free_port 0) && broker_port=$(free_port 1) && http_port=$(free_port 2) && registry_port=$(free_port 3) &&
+  tls_port=$(free_port 4) || fail "no free port found"
 printf 'dataDir=%s\nclientPort=%s\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\nmaxClientCnxns=0\n' "$work/zookeeper" "$zookeeper_port" > "$work/zookeeper.properties"
 printf 'broker.id=0\nlisteners=PLAINTEXT://127.0.0.1:%s\nlog.dirs=%s\nzookeeper.connect=127.0.0.1:%s\noffsets.topic.replication.factor=1\noffsets.topic.num.partitions=1\ntransaction.state.log.replication.factor=1\ntransaction.state.log.min.isr=1\ntransaction.state.log.num.partitions=1\ngroup.initial.rebalance.delay.ms=0\nbarnabas.http.listener=127.0.0.1:%s\n' "$broker_port" "$work/data" "$zookeeper_port" "$http_port" > "$work/server.properties"
 
@@ -94,7 +94,7 @@ tool_runs=0
 # The exit code 2 only reports problems, for example that this broker has no master key.
 run() {
   tool_runs=$((tool_runs + 1))
-  KAFKA_OPTS="$record=tool-$tool_runs.classlist" \
+  KAFKA_OPTS="$record=${list:-tool}-$tool_runs.classlist" \
     timeout $wait_seconds "$bin/$1" "${@:2}" > "$work/tool-$tool_runs.out" 2>&1 ||
     [ $? = 2 ] || fail "$1 ${*:2} failed"
 }
@@ -109,11 +109,18 @@ run_tool kafka-console-consumer.sh --topic classes --group classes --from-beginn
 run_tool kafka-topics.sh --describe --topic classes
 run_tool kafka-topics.sh --list
 run_tool kafka-topics.sh --version
+run_tool kafka-configs.sh --alter --user classes --add-config 'SCRAM-SHA-256=[password=classes]'
 wait_for "$http_port" $broker_pid "The broker's HTTP listener"
 metrics || fail "the broker does not serve its metrics"
 wait_for "$registry_port" $registry_pid "The schema registry"
 register || fail "the schema registry does not register a schema"
+# The commands that use the libraries for schemas have an archive of their own.
+registry=(--property "schema.registry.url=http://127.0.0.1:$registry_port")
+list=search run_tool kafka-avro-console-producer.sh --topic orders "${registry[@]}" \
+  --property 'value.schema={"type":"record","name":"A","fields":[{"name":"a","type":"long"}]}' <<< '{"a":1}'
+list=search run_tool kafka-console-consumer.sh --topic orders "${registry[@]}" --until-end --filter 'value.a == 1' --json
 mkdir "$work/backup"
+run_tool kafka-resources.sh --export "$work/resources"
 run_tool kafka-backup.sh --backup --topic classes --to "$work/backup"
 run_tool kafka-backup.sh --restore --execute --all-groups --topic classes --as restored --from "$work/backup"
 run kafka-backup.sh --verify --from "$work/backup"
@@ -156,13 +163,30 @@ done
 KAFKA_OPTS="$record=tool-mistake.classlist" \
   timeout $wait_seconds "$bin/kafka-topics.sh" --bootstrap-server "127.0.0.1:$broker_port" --create --topic classes > "$work/mistake.out" 2>&1
 run_tool kafka-topics.sh --delete --topic classes
-# Newer JDKs number the classes of each list, and the numbers would collide. Only classes of other loaders need them.
-awk '!/ source: / { sub(/ id: [0-9]+$/, ""); if (!seen[$0]++) print }' tool-*.classlist > tool.classlist
 
 # The lists of the servers are written when they exit.
 kill $registry_pid && wait $registry_pid; registry_pid=
 kill $broker_pid && wait $broker_pid; broker_pid=
+
+# Most commands use TLS and a login. The broker's list leaves them out, because their classes would cost every broker 4 MB.
+"${JAVA_HOME:+$JAVA_HOME/bin/}keytool" -genkeypair -keyalg RSA -dname CN=localhost -ext SAN=ip:127.0.0.1 -keystore tls.p12 -storepass classes \
+  > keytool.out 2>&1 || fail "keytool cannot make a certificate"
+scram="sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required"
+printf '%s\n' "listeners=PLAINTEXT://127.0.0.1:$broker_port,SASL_SSL://127.0.0.1:$tls_port" sasl.enabled.mechanisms=SCRAM-SHA-256 \
+  "listener.name.sasl_ssl.scram-sha-256.$scram;" ssl.keystore.{location=tls.p12,password=classes} barnabas.http.listener= >> server.properties
+printf '%s\n' security.protocol=SASL_SSL sasl.mechanism=SCRAM-SHA-256 "$scram username=\"classes\" password=\"classes\";" \
+  ssl.truststore.{location=tls.p12,password=classes} > tls.properties
+"$bin/kafka-server-start.sh" "$work/server.properties" > "$work/secure-broker.out" 2>&1 &
+broker_pid=$!
+wait_for "$tls_port" $broker_pid "The broker with TLS"
+run kafka-topics.sh --bootstrap-server "127.0.0.1:$tls_port" --command-config "$work/tls.properties" --list
+kill $broker_pid && wait $broker_pid; broker_pid=
 kill $zookeeper_pid && wait $zookeeper_pid; zookeeper_pid=
-for role in zookeeper broker registry tool; do
+
+# Newer JDKs number the classes of each list, and the numbers would collide. Only classes of other loaders need them.
+merge() { awk '!/ source: / { sub(/ id: [0-9]+$/, ""); if (!seen[$0]++) print }' "$@"; }
+merge tool-*.classlist > tool.classlist
+merge tool.classlist search-*.classlist > search.classlist
+for role in zookeeper broker registry tool search; do
   [ -s $role.classlist ] && mv $role.classlist "$lists" || fail "no class list of the role $role was written"
 done
