@@ -173,6 +173,7 @@ barnabas.encryption.key.file={self.folder}/master.key
         return {
             "records": self.records, "tenth": self.records // 10, "hundredth": self.records // 100, "topics": self.topics,
             "versions": self.topics // 10, "last_tenth_ms": FIRST_MS + self.records * 9 // 10,
+            "last_tenth_time": time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime((FIRST_MS + self.records * 9 // 10) / 1000)),
             "broker": plain, "brokers": f"--bootstrap-server {plain}", "tls": f"--bootstrap-server {secure}", "tls_broker": secure,
             "sasl": f"--bootstrap-server 127.0.0.1:{self.ports['sasl']} --command-config sasl.properties", "jmx": self.ports["jmx"],
             "zookeeper": f"127.0.0.1:{self.zookeeper.port}", "console": f"http://127.0.0.1:{self.ports['console']}", "registry": registry,

@@ -163,7 +163,7 @@ ADMINISTRATION = (
     Job("clients", "kafka-clients.sh $brokers"),
     Job("doctor", "kafka-doctor.sh $brokers", times="3"),
     Job("doctor --may-stop", "kafka-doctor.sh $brokers --may-stop 1 --accept-never-safe"),
-    Job("rolling-restart, plan", "kafka-rolling-restart.sh $brokers --accept-never-safe --command true", times="3"),
+    Job("rolling-restart, plan", "kafka-rolling-restart.sh $brokers --accept-never-safe --command 'true {id}'", times="3"),
     Job("encryption --status", "kafka-encryption.sh $brokers --status"),
     Job("tier --status", "kafka-tier.sh $brokers --status", "tiered"),
     Job("kraft-export", "kafka-kraft-export.sh --zookeeper $zookeeper/stopped --output scratch/kraft --controller-ids 3000"),
@@ -213,7 +213,7 @@ FILTER = "&filter=" + quote(RARE)
 PAGES = (
     *(Job(f"console {page}", f"GET $console{page}", shows) for page, shows in {
         "/": "</html>", "/topics": "orders", "/topics?sort=size": "orders", "/topics?sort=messages": "orders",
-        "/topics?sort=rate": "topic-", "/topic?name=wide": "</html>", "/topic/consumers?name=wide": "group?name=wide",
+        "/topics?sort=rate": "topic-", "/topic?name=wide": "</html>", "/topic/consumers?name=topic-1": "</html>",
         "/topic/settings?name=wide": "retention.ms", "/topic/schema?name=AVRO": "cents", "/topic/permissions?name=topic-1": "user-1",
         "/groups": "group-1", "/groups?sort=lag": "wide", "/group?name=wide": "</html>", "/schemas": "AVRO-value",
         "/schema?subject=long": "cents", "/brokers": "127.0.0.1", "/graphs": "</html>", "/clients": "</html>", "/balance": "</html>",
@@ -222,10 +222,10 @@ PAGES = (
         "/actions/compose?topic=AVRO": "cents", "/actions/delete-topic?topic=wide": "token",
         "/actions/offsets?group=wide&to=latest": "token", "/metrics": "topic-1", "/health": "", "/ready": "", "/caught-up": "",
         MESSAGES + "orders": "Lisbon", MESSAGES + "wide": "Lisbon", MESSAGES + "transactions": "Lisbon", MESSAGES + "AVRO": "Lisbon",
-        MESSAGES + "wide&time=$last_tenth_ms": "Lisbon", MESSAGES + "orders&key=customer-7": "customer-7"}.items()),
+        MESSAGES + "wide&time=$last_tenth_time": "Lisbon", MESSAGES + "orders&key=customer-7": "customer-7"}.items()),
     Job("console /connectors", "GET $console/connectors", "RUNNING", beside=WORKER + "JSON-sink.properties", fixed=True),
     # A download searches a whole topic in one request, whereas a page would end after its first matches.
-    *(Job(f"console filter, {topic}", f"GET $console{MESSAGES}{topic}{FILTER}&download=jsonl", '"offset"', "$topics", seconds=1,
+    *(Job(f"console filter, {topic}", f"GET $console{MESSAGES}{topic}{FILTER}&download=jsonl", ":999,", "$topics", seconds=1,
           kcat=KCAT + "orders | grep :999," if topic == "orders" else "") for topic in ("orders", "wide", "AVRO", "PROTOBUF")),
     Job("console text search", f"GET $console{MESSAGES}orders&text=:999,&download=jsonl", '"offset"', "$topics", seconds=1),
     *(Job(f"console download, {name}", f"GET $console{MESSAGES}orders&download={form}", "Lisbon", "$tenth", seconds=3)

@@ -183,8 +183,11 @@ def apache_commands(bench: Any) -> dict[str, str]:
     """The command line for each script."""
     release_4 = Apache("apache-4", bench.work, fetch_apache(KRAFT_RELEASE))
     classes = {script: main_class for script, main_class, _ in commands.COMMANDS} | APACHE_3 | APACHE_4
-    return {f"{script}.sh": shlex.join((release_4 if script in APACHE_4 else bench.loader).tool(main_class, "-Xmx512M"))
-            for script, main_class in classes.items()}
+    lines = {f"{script}.sh": shlex.join((release_4 if script in APACHE_4 else bench.loader).tool(main_class, "-Xmx512M"))
+             for script, main_class in classes.items()}
+    # Apache's script puts this option before the address.
+    lines["zookeeper-shell.sh"] += " -server"
+    return lines
 
 
 def steps_of(job: Job, name: str, apache: dict[str, str]) -> dict[str, str]:

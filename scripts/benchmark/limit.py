@@ -121,45 +121,49 @@ def connect(address):
     return connection
 
 
+def receive(connection, load, response):
+    """Reads one response into this view, and checks its size and its error code."""
+    received = 0
+    while received < len(response):
+        count = connection.recv_into(response[received:])
+        received += count
+        if count == 0 or (received >= 4 and struct.unpack_from(">i", response)[0] != len(response) - 4):
+            raise RuntimeError(f"{load.mode} {load.topic}: the response does not have {len(response)} bytes")
+    (error,) = struct.unpack_from(">h", response, load.error_position)
+    if error:
+        raise RuntimeError(f"{load.mode} {load.topic}: the response has the error code {error}")
+
+
 def exchange(connection, load):
-    """Sends the load's requests, and checks the size and the error code of each response."""
+    """Sends the load's requests, and receives their responses."""
     response = memoryview(bytearray(load.response_bytes))
-
-    def receive():
-        received = 0
-        while received < len(response):
-            count = connection.recv_into(response[received:])
-            received += count
-            if count == 0 or (received >= 4 and struct.unpack_from(">i", response)[0] != len(response) - 4):
-                raise RuntimeError(f"{load.mode} {load.topic}: the response does not have {len(response)} bytes")
-        (error,) = struct.unpack_from(">h", response, load.error_position)
-        if error:
-            raise RuntimeError(f"{load.mode} {load.topic}: the response has the error code {error}")
-
     for sent, next_request in enumerate(load.requests, 1):
         connection.sendall(next_request)
         if sent >= load.in_flight:
-            receive()
+            receive(connection, load, response)
     for _ in range(min(load.in_flight - 1, len(load.requests))):
-        receive()
+        receive(connection, load, response)
 
 
-def broker_cpu_seconds(product, load):
-    # Linux's id for the CPU clock of a process. /proc counts in steps of 10 ms, a tenth of a round.
-    clock = ~product.broker.popen.pid << 3 | 2
-    with connect(("127.0.0.1", product.port)) as connection:
-        before = time.clock_gettime(clock)
+def cpu_clock(product):
+    """The CPU seconds of a broker so far. /proc counts in steps of 10 ms, a tenth of a round, so this uses Linux's id for its clock."""
+    return time.clock_gettime(~product.broker.popen.pid << 3 | 2)
+
+
+def broker_cpu_seconds(product, load, protect=lambda connection: connection):
+    with protect(connect(("127.0.0.1", product.port))) as connection:
+        before = cpu_clock(product)
         exchange(connection, load)
-        return time.clock_gettime(clock) - before
+        return cpu_clock(product) - before
 
 
-def limit_cpu_seconds(program, file, load):
+def limit_cpu_seconds(program, file, load, way="sendfile"):
     with socket.create_server(("127.0.0.1", 0)) as listener, connect(listener.getsockname()) as connection:
         with listener.accept()[0] as served:
             served.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             served.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, SEND_BUFFER_BYTES)
             sizes = len(load.requests[0]), load.response_bytes, load.batch_bytes
-            process = subprocess.Popen([program, file, *map(str, sizes)], stdin=served)
+            process = subprocess.Popen([program, file, *map(str, sizes), way], stdin=served)
         exchange(connection, load)
     usage = os.wait4(process.pid, 0)[2]
     return usage.ru_utime + usage.ru_stime
