@@ -110,6 +110,8 @@ public abstract class Tool extends BaseCommand {
      */
     public static void suitCommand(Map<String, String> settings) {
         settings.putIfAbsent(ClientConfigs.BOOTSTRAP_TIMEOUT_MS, BOOTSTRAP_TIMEOUT_MS);
+        // The system's choice. The default of Kafka's clients allows only 64 KiB for each round trip.
+        settings.putIfAbsent(ClientConfigs.RECEIVE_BUFFER_BYTES, "-1");
         LazyNettyLogging.install();
         ClientLogger.setTerse(StandardStream.ERR.isTerminal());
     }

@@ -17,7 +17,7 @@ public final class AdminConfig {
     private static final String RETRIES = "retries";
     private static final int REQUEST_TIMEOUT_MS = 30_000;
     private static final int SEND_BUFFER_BYTES = 128 * 1024;
-    private static final int RECEIVE_BUFFER_BYTES = -1;
+    private static final int RECEIVE_BUFFER_BYTES = 64 * 1024;
 
     private final Map<String, Object> values;
 

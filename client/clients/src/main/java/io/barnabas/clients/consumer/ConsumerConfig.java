@@ -48,9 +48,7 @@ public final class ConsumerConfig {
 
     private static final int REQUEST_TIMEOUT_MS = 30_000;
     private static final int SEND_BUFFER_BYTES = 128 * 1024;
-    /** The system's choice. The 64 KiB of Kafka's consumer would allow only that much for each round trip. */
-    private static final int RECEIVE_BUFFER_BYTES = -1;
-
+    private static final int RECEIVE_BUFFER_BYTES = 64 * 1024;
     private static final String READ_COMMITTED = "read_committed";
     private static final String LOGGER = "org.apache.kafka.clients.consumer.ConsumerConfig";
     /** Keys of Kafka's consumer that are accepted but have no effect here. */
