@@ -225,8 +225,10 @@ fi
 options=" ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} $KAFKA_HEAP_OPTS ${KAFKA_JVM_PERFORMANCE_OPTS-} ${KAFKA_GC_LOG_OPTS-}"
 options+=" ${KAFKA_JMX_OPTS-} ${KAFKA_LOG4J_OPTS-} ${JAVA_DEBUG_OPTS-} ${KAFKA_OPTS-} ${jvm_args[*]} ${_JAVA_OPTIONS-} "
 options=${options//[[:space:]\"\']/ }
-# The small first heap of the start scripts would be below this minimum.
-case $options in *-XX:MinHeapSize=*) KAFKA_HEAP_OPTS=${KAFKA_HEAP_OPTS/#-Xms[0-9][0-9]M /} ;; esac
+# The small first heap of the scripts would be below this minimum, and can be above a command's second maximum.
+case $has_large_input:$options in
+  *-XX:MinHeapSize=* | true:*M\ -Xmx*\ -Xmx* | true:*M\ -Xmx*-XX:MaxHeapSize=*) KAFKA_HEAP_OPTS=${KAFKA_HEAP_OPTS/#-Xms[0-9][0-9]M /} ;;
+esac
 
 # True if the heap's maximum is known, and at most 2 GB.
 has_small_heap() {

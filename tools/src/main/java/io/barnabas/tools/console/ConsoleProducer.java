@@ -7,7 +7,6 @@ import io.barnabas.clients.BootstrapException;
 import io.barnabas.clients.ClientLogger;
 import io.barnabas.clients.producer.Callback;
 import io.barnabas.clients.producer.Producer;
-import io.barnabas.clients.producer.ProducerConfig;
 import io.barnabas.clients.producer.ProducerRecord;
 import io.barnabas.clients.serialization.Serializers;
 import io.barnabas.common.protocol.ApiException;
@@ -65,7 +64,6 @@ public final class ConsoleProducer extends Tool {
     /** Null unless the command copies records. */
     private volatile CopyOutcome outcome;
 
-    private BatchGrowth growth;
     private String lastHint;
 
     /** A failure that all records share for a moment. The producer would ask the brokers again for each one, which takes a second. */
@@ -97,10 +95,6 @@ public final class ConsoleProducer extends Tool {
         KeyValues.misspelt(readerSettings.keySet(), LineMessageReader.PROPERTIES)
                 .forEach(this::hint);
         Map<String, String> producerSettings = options.producerSettings(servers);
-        // The size of records that are compressed later says nothing about the speed of the network.
-        boolean mayGrow = !producerSettings.containsKey(ProducerConfig.BATCH_SIZE)
-                && producerSettings.get(ProducerConfig.COMPRESSION_TYPE).equals("none");
-        growth = new BatchGrowth(options.topic, mayGrow ? producerSettings : null);
         MessageReader lines = new LineMessageReader(options.topic, readerSettings, in, terminal ? out : null);
         MessageReader reader =
                 options.usesAvro() ? new AvroMessageReader(options.topic, lines, readerSettings, err::println) : lines;
@@ -172,8 +166,7 @@ public final class ConsoleProducer extends Tool {
     }
 
     /** Stops at the first failure, because each later record would leave a hole behind it. */
-    private void copy(MessageReader lines, CopyTarget target, Producer<byte[], byte[]> producer)
-            throws IOException, InterruptedException {
+    private void copy(MessageReader lines, CopyTarget target, Producer<byte[], byte[]> producer) throws IOException {
         outcome = new CopyOutcome();
         KeptPartitions kept = new KeptPartitions(producer, options.topic);
         ExactBytesReader reader =
@@ -189,13 +182,10 @@ public final class ConsoleProducer extends Tool {
             int valueBytes = size(record.value());
             outcome.onSend(line);
             sent.incrementAndGet();
-            growth.beforeSend(producer);
             producer.send(record, (metadata, failure) -> {
-                if (failure == null) {
-                    growth.onStored(metadata);
-                } else if (outcome.onFailure(line, failure)) {
+                if (failure != null && outcome.onFailure(line, failure)) {
                     onFailure(keyBytes, valueBytes, failure);
-                } else {
+                } else if (failure != null) {
                     failures.add(failure);
                 }
             });
@@ -224,7 +214,6 @@ public final class ConsoleProducer extends Tool {
             } else if (denial != null && denial.untilNs() - System.nanoTime() > 0) {
                 onFailure(size(record.key()), size(record.value()), denial.failure());
             } else {
-                growth.beforeSend(producer);
                 producer.send(record, onResult(record));
             }
         }
@@ -235,13 +224,12 @@ public final class ConsoleProducer extends Tool {
         int keyBytes = size(record.key());
         int valueBytes = size(record.value());
         return (metadata, failure) -> {
-            if (failure == null) {
-                growth.onStored(metadata);
-                return;
-            } else if (failure instanceof ApiException api && DENIALS.contains(api.error())) {
+            if (failure instanceof ApiException api && DENIALS.contains(api.error())) {
                 denial = new Denial(failure, System.nanoTime() + DENIAL_NS);
             }
-            onFailure(keyBytes, valueBytes, failure);
+            if (failure != null) {
+                onFailure(keyBytes, valueBytes, failure);
+            }
         };
     }
 

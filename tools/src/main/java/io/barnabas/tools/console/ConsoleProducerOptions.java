@@ -156,10 +156,7 @@ final class ConsoleProducerOptions {
             description = "How long a batch that is not full waits for more records (linger.ms). Default: 1000.")
     Long lingerMs;
 
-    @Option(
-            names = "--batch-size",
-            paramLabel = "BYTES",
-            description = "The size of a full batch. Default: 16384, and up to 262144 for large input.")
+    @Option(names = "--batch-size", paramLabel = "BYTES", description = "The size of a full batch. Default: 16384.")
     Integer batchBytes;
 
     @Option(
@@ -255,10 +252,7 @@ final class ConsoleProducerOptions {
         merge(settings, ClientConfigs.RETRY_BACKOFF_MS, retryBackoffMs, "100");
         merge(settings, ClientConfigs.SEND_BUFFER_BYTES, sendBufferBytes, "102400");
         merge(settings, ProducerConfig.BUFFER_MEMORY, bufferBytes, "33554432");
-        if (partitionBytes != null || batchBytes != null) {
-            settings.put(
-                    ProducerConfig.BATCH_SIZE, String.valueOf(partitionBytes == null ? batchBytes : partitionBytes));
-        }
+        merge(settings, ProducerConfig.BATCH_SIZE, partitionBytes == null ? batchBytes : partitionBytes, "16384");
         merge(settings, ClientConfigs.METADATA_MAX_AGE_MS, metadataMaxAgeMs, "300000");
         merge(settings, ProducerConfig.MAX_BLOCK_MS, maxBlockMs, "60000");
         Tool.suitCommand(settings);

@@ -42,7 +42,7 @@ final class CopyTarget {
         maxBytes = Long.parseLong(setting(config, "max.message.bytes", "1048576"));
     }
 
-    static String setting(Config config, String name, String otherwise) {
+    private static String setting(Config config, String name, String otherwise) {
         ConfigEntry entry = config.get(name);
         return entry == null || entry.value() == null
                 ? otherwise

@@ -20,9 +20,7 @@ final class BufferMemory {
     record Lease(byte[] buffer, int bytes) {}
 
     private final long total;
-
-    @GuardedBy("this")
-    private int usualBytes;
+    private final int usualBytes;
 
     @GuardedBy("this")
     private final Deque<byte[]> free = new ArrayDeque<>();
@@ -43,11 +41,6 @@ final class BufferMemory {
         this.total = total;
         this.usualBytes = usualBytes;
         this.available = total;
-    }
-
-    synchronized void setUsualBytes(int bytes) {
-        usualBytes = bytes;
-        free.clear();
     }
 
     /**

@@ -288,17 +288,6 @@ public final class Producer<K, V> implements AutoCloseable {
                 : Murmur2.partition(key, cluster.partitionCount(record.topic()));
     }
 
-    /**
-     * Raises {@code batch.size} for the batches that begin from now on, as far as the buffer has room for two batches of each partition.
-     * It does nothing without idempotence, because a batch that is split for a topic's limit could then be lost or overtaken.
-     */
-    public void raiseBatchSize(int bytes, int partitions) {
-        long fitting = Math.min(Math.min(bytes, config.maxRequestSize()), config.bufferMemory() / 2 / partitions);
-        if (config.isIdempotent() && fitting > config.batchSize()) {
-            accumulator.setBatchSize((int) fitting);
-        }
-    }
-
     /** Returns the partitions of a topic. Waits for its metadata for up to {@code max.block.ms}. */
     public List<PartitionMetadata> partitionsFor(String topic) throws InterruptedException {
         return topics.await(topic, null).topic(topic).partitions();

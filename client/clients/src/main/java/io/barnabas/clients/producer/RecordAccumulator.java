@@ -34,6 +34,7 @@ final class RecordAccumulator {
 
     private static final long NEVER_MS = Long.MAX_VALUE;
 
+    private final int batchSize;
     private final long lingerMs;
     private final int deliveryTimeoutMs;
     private final Compression compression;
@@ -48,7 +49,6 @@ final class RecordAccumulator {
     private final Map<String, TopicQueues> topics = new ConcurrentHashMap<>();
     private final Set<ProducerBatch> incomplete = ConcurrentHashMap.newKeySet();
     private final AtomicInteger flushes = new AtomicInteger();
-    private volatile int batchSize;
     private volatile boolean closed;
     private int drainFrom;
 
@@ -126,12 +126,6 @@ final class RecordAccumulator {
         }
     }
 
-    /** Sets the size of the batches that begin from now on. */
-    void setBatchSize(int bytes) {
-        memory.setUsualBytes(bytes);
-        batchSize = bytes;
-    }
-
     /** Counts an appended record for the sticky partitioner. Returns whether its batch is full now. */
     @GuardedBy("queue")
     private static boolean count(PartitionQueue queue, PendingRecord record, ClusterMetadata cluster) {
@@ -161,7 +155,7 @@ final class RecordAccumulator {
                         absent -> new TopicQueues(
                                 absent,
                                 order,
-                                () -> batchSize,
+                                batchSize,
                                 chooser,
                                 new CompressionRatio(compression != Compression.NONE)));
     }

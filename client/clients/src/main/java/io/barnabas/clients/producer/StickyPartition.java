@@ -2,7 +2,6 @@ package io.barnabas.clients.producer;
 
 import io.barnabas.clients.ClusterMetadata;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -11,7 +10,7 @@ import java.util.function.IntUnaryOperator;
  */
 final class StickyPartition {
     private final String topic;
-    private final IntSupplier stickyBytes;
+    private final int stickyBytes;
     private final PartitionChooser chooser;
     private final IntUnaryOperator queueLength;
     private final AtomicInteger current = new AtomicInteger(-1);
@@ -21,7 +20,7 @@ final class StickyPartition {
     /** Bytes appended since the partition was chosen. Guarded by the queue of the current partition. */
     private long bytes;
 
-    StickyPartition(String topic, IntSupplier stickyBytes, PartitionChooser chooser, IntUnaryOperator queueLength) {
+    StickyPartition(String topic, int stickyBytes, PartitionChooser chooser, IntUnaryOperator queueLength) {
         this.topic = topic;
         this.stickyBytes = stickyBytes;
         this.chooser = chooser;
@@ -46,7 +45,7 @@ final class StickyPartition {
 
     /** Switches to another partition when a new batch is needed, unless the current one has received too few bytes. */
     boolean maybeMoveOn(boolean batchFull, ClusterMetadata cluster) {
-        if (bytes < stickyBytes.getAsInt() / (batchFull ? 2 : 1)) {
+        if (bytes < (batchFull ? stickyBytes / 2 : stickyBytes)) {
             return false;
         }
         moveOn(cluster);
@@ -56,7 +55,7 @@ final class StickyPartition {
     /** Counts the bytes that have gone to the current partition. */
     void onAppended(int appended, boolean batchFull, ClusterMetadata cluster) {
         bytes += appended;
-        if (bytes >= stickyBytes.getAsInt() * (batchFull ? 1L : 2L)) {
+        if (bytes >= 2L * stickyBytes || bytes >= stickyBytes && batchFull) {
             moveOn(cluster);
         }
     }

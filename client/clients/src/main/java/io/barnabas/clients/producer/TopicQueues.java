@@ -2,7 +2,6 @@ package io.barnabas.clients.producer;
 
 import io.barnabas.common.TopicPartition;
 import java.util.Arrays;
-import java.util.function.IntSupplier;
 
 /** The queues of a topic's partitions, and statistics about its records. */
 final class TopicQueues {
@@ -13,8 +12,7 @@ final class TopicQueues {
     private volatile PartitionQueue[] byPartition = {};
     private volatile long lastUseMs;
 
-    TopicQueues(
-            String topic, BatchOrder order, IntSupplier stickyBytes, PartitionChooser chooser, CompressionRatio ratio) {
+    TopicQueues(String topic, BatchOrder order, int stickyBytes, PartitionChooser chooser, CompressionRatio ratio) {
         this.topic = topic;
         this.order = order;
         this.sticky = new StickyPartition(topic, stickyBytes, chooser, this::length);

@@ -40,8 +40,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(30)
 class ProducerTest {
@@ -239,19 +237,6 @@ class ProducerTest {
             sendAll(producer, 40).forEach(CompletableFuture::join);
         }
         assertEquals(numbers(40), log.values());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, 1, 1", "false, 1, 10", "true, 1024, 10"})
-    void shouldRaiseTheBatchSizeOnlyWithIdempotenceAndRoomInTheBuffer(String idempotence, int partitions, int batches) {
-        try (Producer<String, String> producer = connect("linger.ms", "60000", "enable.idempotence", idempotence)) {
-            producer.raiseBatchSize(200_000, partitions);
-            for (int i = 0; i < 10; i++) {
-                producer.send(new ProducerRecord<>("orders", "x".repeat(10_000)));
-            }
-        }
-        assertEquals(10, log.values().size());
-        assertEquals(batches, log.requests);
     }
 
     @Test

@@ -17,7 +17,7 @@ class SequenceNumbersTest {
     private static final ProducerIdentity SECOND = new ProducerIdentity(7, (short) 1);
 
     private final TopicQueues topic =
-            new TopicQueues("t", BatchOrder.NUMBERED, () -> 1000, null, new CompressionRatio(false));
+            new TopicQueues("t", BatchOrder.NUMBERED, 1000, null, new CompressionRatio(false));
     private final PartitionQueue queue = topic.queue(0);
 
     private ProducerBatch batch(int records) {

@@ -34,7 +34,7 @@ class StickyPartitionTest {
     }
 
     private StickyPartition sticky(PartitionChooser chooser) {
-        return new StickyPartition("t", () -> BATCH, chooser, partition -> queueLengths[partition]);
+        return new StickyPartition("t", BATCH, chooser, partition -> queueLengths[partition]);
     }
 
     /** Takes the candidates in turns. */

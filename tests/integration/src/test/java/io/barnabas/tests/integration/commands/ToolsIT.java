@@ -80,24 +80,6 @@ public class ToolsIT {
     }
 
     @Test
-    @Tag("thorough")
-    void shouldKeepTheBatchesOfLargeInputWithinTheLimitOfTheTopic() {
-        cluster.tool("kafka-topics.sh", "--create", "--topic", "bulk", "--config", "segment.bytes=200000");
-
-        // More than the producer's buffer, so that batches begin after the first ones were stored.
-        RunningProcess produced = cluster.toolWithInput(
-                ("x".repeat(9_999) + "\n").repeat(1_200),
-                "kafka-console-producer.sh",
-                "--topic",
-                "bulk",
-                "--max-memory-bytes",
-                "1000000");
-
-        assertSays(produced, 0, List.of());
-        assertSays(cluster.tool("kafka-get-offsets.sh", "--topic", "bulk"), 0, List.of("bulk:0:1200"));
-    }
-
-    @Test
     void shouldRefuseInOneLineWhatCannotBe() {
         cluster.tool("kafka-topics.sh", "--create", "--topic", "twice");
         assertSays(

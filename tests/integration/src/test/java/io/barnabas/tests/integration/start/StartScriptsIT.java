@@ -294,6 +294,14 @@ class StartScriptsIT {
     }
 
     @Test
+    void shouldBeginWithASmallHeapUnlessTheOperatorSetsAnotherMaximum() {
+        String consumer = script("kafka-console-consumer.sh");
+
+        assertTrue(commandLine(Map.of(), consumer).contains("-Xms48M"));
+        assertFalse(commandLine(Map.of("KAFKA_OPTS", "-Xmx32M"), consumer).contains("-Xms48M"));
+    }
+
+    @Test
     void shouldFindTheClassAfterAnyOptionOfExtraArgs() {
         String extra = "@jvm.options --add-opens=java.base/java.lang=ALL-UNNAMED";
 
