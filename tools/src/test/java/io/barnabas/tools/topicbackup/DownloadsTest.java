@@ -11,6 +11,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DownloadsTest {
@@ -20,13 +21,15 @@ class DownloadsTest {
 
     @Test
     void shouldKeepSixteenRequestsInFlightAndTheirOrder() throws IOException {
-        CyclicBarrier together = new CyclicBarrier(16);
+        // With one barrier for all, a late thread could wait for requests that are sent only after its own response.
+        List<CyclicBarrier> together =
+                Stream.generate(() -> new CyclicBarrier(16)).limit(items.size()).toList();
         try (Downloads downloads = new Downloads()) {
             downloads.inOrder(
                     items,
                     item -> 1,
                     item -> {
-                        assertDoesNotThrow(() -> together.await(30, TimeUnit.SECONDS));
+                        assertDoesNotThrow(() -> together.get(item / 16).await(30, TimeUnit.SECONDS));
                         return item;
                     },
                     (item, response) -> received.add(response.get()));
