@@ -17,7 +17,7 @@ import clusters
 import console
 import loads
 import tls
-from servers import REPO, Barnabas, Process, ZooKeeper, free_port, listens, wait_for
+from servers import REPO, Barnabas, Process, ZooKeeper, free_port, wait_for
 
 # The orders are a millisecond apart, from this time on.
 FIRST_MS = 1_767_225_600_000
@@ -123,13 +123,20 @@ class Stack:
         self.cluster.start()
         self.registry = Process([home / "bin/schema-registry-start.sh", folder / "registry.properties"], folder / "registry.log",
                                 {"LOG_DIR": str(folder / "logs")})
-        wait_for(lambda: listens(self.ports["registry"]), self.registry, "the schema registry")
+        wait_for(self.registry_answers, self.registry, "the schema registry", pause=0.1)
         if is_new:
             self.add_data()
             (folder / "complete").touch()
         self.places["guid"] = json.loads(request("GET", f"{self.places['registry']}/subjects/long/versions/1"))["guid"]
         wait_for(lambda: not self.cluster.topics("--describe", "--under-replicated-partitions"), self.cluster, "all replicas", pause=1)
         self.run("kafka-leader-election.sh $brokers --election-type preferred --all-topic-partitions")
+
+    def registry_answers(self) -> bool:
+        """It listens before it has read its topic, and answers with 503 until then."""
+        try:
+            return bool(request("GET", f"{self.places['registry']}/subjects"))
+        except OSError:
+            return False
 
     @property
     def servers(self) -> list[Process]:

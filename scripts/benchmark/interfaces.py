@@ -1,7 +1,7 @@
 """Times every command, console page, registry call, converter and kind of SQL statement: the jobs of interface_jobs.py.
 
-Apache's commands and kcat use our brokers too, so only the programs differ. With --against, each build runs its own servers on the
-same data.
+Apache's commands and kcat use our brokers too, so only the programs differ. So do the commands of another build, which take turns with
+ours because the machine's speed varies. For requests, that build runs its own servers on the same data.
 """
 
 import contextlib
@@ -190,9 +190,11 @@ def apache_commands(bench: Any) -> dict[str, str]:
     return lines
 
 
-def steps_of(job: Job, name: str, apache: dict[str, str]) -> dict[str, str]:
+def steps_of(job: Job, name: str, apache: dict[str, str], other: Path | None) -> dict[str, str]:
     """What each program runs for this job. Without Apache's commands, kcat is left out too."""
     script, _, arguments = job.step.partition(" ")
+    if other and not gaps.is_request(job.step):
+        return {name: job.step, "other": f"{shlex.quote(str(other / 'bin'))}/{job.step}"}
     return ({name: job.step} | ({"apache": f"{apache[script]} {arguments}"} if apache and job.apache else {})
             | ({"kcat": f"kcat {job.kcat}"} if apache and job.kcat else {}))
 
@@ -212,12 +214,15 @@ def run(bench: Any) -> None:
     failures = []
     try:
         for size, records in (("small", options.records // gaps.GROWTH), ("large", options.records)):
-            chosen = [job for job in jobs if options.input in (None, size) and (size == "large" or not job.fixed)]
-            for name, home in builds.items() if chosen else ():
+            for name, home in builds.items():
+                chosen = [job for job in jobs if options.input in (None, size) and (size == "large" or not job.fixed)
+                          and (name == "barnabas" or gaps.is_request(job.step))]
+                if not chosen:
+                    continue
                 bench.note(f"starting {name} on {records:,} records")
                 with contextlib.closing(Stack((options.keep or bench.work).resolve() / str(records), home, records)) as stack:
                     for job in chosen:
-                        for program, step in [*steps_of(job, name, apache).items()] * options.rounds:
+                        for program, step in [*steps_of(job, name, apache, options.against).items()] * options.rounds:
                             if figures := reported(bench, stack, job, program, step):
                                 rounds.setdefault(job.name, {}).setdefault(size, {}).setdefault(program, []).append(figures)
                             else:
