@@ -181,7 +181,7 @@ esac
 # These commands can get millions of records, or thousands of classes to scan.
 case $class in
   io.barnabas.tools.console.* | io.barnabas.tools.load.* | *.TopicBackupCommand | *.DumpLogSegments | *.ReplicaVerificationTool | \
-    *SqlMain | *.ConnectPluginPath) has_large_input=true ;;
+    *.ConnectPluginPath) has_large_input=true ;;
   *) has_large_input=false ;;
 esac
 
@@ -260,9 +260,10 @@ if [ -z "${KAFKA_JVM_PERFORMANCE_OPTS-}" ]; then
     KAFKA_JVM_PERFORMANCE_OPTS="${collector:+-XX:+UseSerialGC} -XX:-UsePerfData $less_inlining"
     KAFKA_JVM_PERFORMANCE_OPTS+=" -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000"
     optimize_ciphers_after 0.005
-  elif [ $role = tool ]; then
+  elif [[ $role = tool || $role = sql ]]; then
     # On JDK 17 only G1 maps the heap objects of the class-data archive, which saves a fifth of a command's CPU time. G1 starts
-    # its threads on demand. These commands end too soon to gain from a jps entry or from the optimizing compiler.
+    # its threads on demand. These commands end too soon to gain from a jps entry or from the optimizing compiler. In SQL, that
+    # compiler would add a quarter to a small query, and save an eighth with a million rows.
     KAFKA_JVM_PERFORMANCE_OPTS="$collector -XX:-UsePerfData -XX:TieredStopAtLevel=1"
   else
     # A broker has few long-lived objects (6 MB after 1 GB of traffic), so the serial collector pauses for a millisecond. It needs
