@@ -205,7 +205,7 @@ final class TopicRestore extends Report {
                 continue;
             }
             out.println();
-            out.println("Ending the freeze of " + target.name + " now would delete "
+            out.println("Or end only that of " + target.name + ", which now would delete "
                     + target.loss(System.currentTimeMillis()) + ":");
             out.println("  bin/kafka-configs.sh " + connection + " " + target.endOfFreeze());
         }
