@@ -2,7 +2,7 @@
 
 THREE = "3 brokers, RF=3: "
 SUMMARY = (
-    ("first start of a broker after its installation", "s", "first-start", "without the class-data archive: start to first answer, s"),
+    ("first start of a broker after its installation", "s", "start", "first start to first answer, s"),
     ("each later start", "s", "start", "start to first answer, s"),
     ("memory of an idle broker", "MiB", "memory", "resident memory idle, MiB"),
     ("memory after load", "MiB", "memory", "resident memory after load, MiB"),
