@@ -11,6 +11,7 @@ import io.barnabas.simulation.tier.SimBucket;
 import io.barnabas.simulation.tier.TieredTopic;
 import io.barnabas.simulation.world.EventQueue;
 import io.barnabas.simulation.world.SimNetwork;
+import io.barnabas.simulation.world.SimProcess;
 import io.barnabas.storage.log.UnifiedLog;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -28,6 +29,8 @@ public final class Checker {
     private final StandbysKnowTheStore standbys;
     private final boolean checksStandbys;
     private final IdentityHashMap<Partition, Seen> seen = new IdentityHashMap<>();
+    /** The replicas that each process had after its last event. */
+    private final IdentityHashMap<SimProcess, List<Partition>> hosted = new IdentityHashMap<>();
 
     private ErasureRules erasures;
     private TierRules tier;
@@ -39,6 +42,8 @@ public final class Checker {
         private long comparedTo;
         private int truncations;
         private boolean served;
+        /** The log, if it was withheld because it is older than an erasure. */
+        private WatchedLog withheld;
     }
 
     /** @param transactions the known transactions */
@@ -152,7 +157,13 @@ public final class Checker {
         if (erasures != null) {
             erasures.onStep(broker);
         }
-        broker.broker().replicaManager().forEachPartition(partition -> look(broker, partition));
+        List<Partition> now = new ArrayList<>();
+        broker.broker().replicaManager().forEachPartition(now::add);
+        now.forEach(partition -> look(broker, partition));
+        List<Partition> before = hosted.put(broker.process(), now);
+        if (before != null && before.size() > now.size()) {
+            before.stream().filter(each -> !now.contains(each)).forEach(stopped -> lookAtStopped(broker, stopped));
+        }
         if (tier != null) {
             tier.onStep(broker);
         }
@@ -190,6 +201,18 @@ public final class Checker {
         }
     }
 
+    /** The event that stops a leader first runs the fetches that wait for its disk, and these can commit records. */
+    private void lookAtStopped(SimBroker broker, Partition partition) {
+        WatchedLog log = broker.logs().log(partition.topicPartition());
+        Seen last = seen.get(partition);
+        if (log != null && last != null && last.state != null && log.highWatermark() > last.highWatermark) {
+            PartitionHistory history = histories.of(log.files().topicId(), partition.topicPartition());
+            if (!history.forgiven) {
+                compare(new Invariant.Replica(broker.id(), history, log, last.state), last);
+            }
+        }
+    }
+
     private void look(SimBroker broker, Partition partition) {
         WatchedLog log = broker.logs().log(partition.topicPartition());
         if (log == null || log.files().topicId().equals(Uuid.ZERO_UUID)) {
@@ -201,7 +224,13 @@ public final class Checker {
                     "broker " + broker.id() + " has loaded " + partition.topicPartition() + ": "
                             + log.recoveryDefect());
         }
-        Seen last = seen.computeIfAbsent(partition, p -> new Seen());
+        // A withheld log is set aside, and the one that replaces it has no past.
+        Seen last = seen.compute(
+                partition, (same, old) -> old == null || (old.withheld != null && old.withheld != log) ? new Seen() : old);
+        last.withheld = partition.isWithheld() ? log : null;
+        if (log.isFull() || partition.isWithheld()) {
+            histories.of(log.files().topicId(), partition.topicPartition()).unfit.add(broker.id());
+        }
         PartitionState state = partition.state();
         long highWatermark = log.highWatermark();
         if (erasures != null && !last.served && !partition.isWithheld()) {

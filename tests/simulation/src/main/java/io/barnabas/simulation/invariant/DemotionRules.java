@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks that no demoted broker is elected in place of an in-sync replica that is not demoted. The controller must know the changes from
- * before its election, and those that are older than the longest silence that its session survives.
+ * Checks that no demoted broker is elected in place of an in-sync replica that is neither demoted nor unfit to lead. The controller must
+ * know the changes from before its election, and those that are older than the longest silence that its session survives.
  */
 public final class DemotionRules extends Invariant {
     private static final long MAX_DELAY_MS = SimZooKeeper.SESSION_TIMEOUT_MS + 1_000;
@@ -73,7 +73,7 @@ public final class DemotionRules extends Invariant {
                 counts.merge("handovers of demoted brokers", 1, Integer::sum);
             }
         } else if (isKnown(now.leader())) {
-            if (now.isr().stream().anyMatch(id -> !demoted.contains(id) && isKnown(id))) {
+            if (now.isr().stream().anyMatch(id -> !demoted.contains(id) && isKnown(id) && !history.unfit.contains(id))) {
                 violated("the demoted broker " + now.leader() + " was elected for " + history + " with the ISR "
                         + now.isr());
             }

@@ -59,6 +59,8 @@ public final class PartitionHistory {
 
     /** The eligible leader replicas in ZooKeeper. */
     List<Integer> eligible = List.of();
+    /** The brokers on which it has had a full disk or a withheld log. A controller may still elect them last. */
+    final Set<Integer> unfit = new HashSet<>();
 
     /** The highest high watermark with which any replica was compacted. */
     long compactedTo;
