@@ -124,24 +124,23 @@ final class BrokerRegistry {
 
     CompletableFuture<Long> register(BrokerRegistration registration) {
         waitedForExpiry = false;
-        return attempt(registration.withTimestampMs(environment.time().milliseconds()), List.of(), 1)
-                .thenApply(epoch -> {
-                    brokerEpoch = epoch;
-                    boolean isFirst = lastOwnEpoch == BrokerRegistration.NO_EPOCH;
-                    lastOwnEpoch = epoch;
-                    watch(registration.id(), epoch);
-                    // The disk of a running broker may hang, and must not hold up the thread of the store.
-                    Loop.tryExecute(
-                            isFirst ? Runnable::run : restoreDetector.disk(),
-                            () -> environment.memory().remember(epoch));
-                    LOG.info(
-                            "Registered broker {} at path {} with addresses: {}, czxid (broker epoch): {}",
-                            registration.id(),
-                            BrokerIdZNode.path(registration.id()),
-                            addresses(registration),
-                            epoch);
-                    return epoch;
-                });
+        return attempt(registration, List.of(), 1).thenApply(epoch -> {
+            brokerEpoch = epoch;
+            boolean isFirst = lastOwnEpoch == BrokerRegistration.NO_EPOCH;
+            lastOwnEpoch = epoch;
+            watch(registration.id(), epoch);
+            // The disk of a running broker may hang, and must not hold up the thread of the store.
+            Loop.tryExecute(
+                    isFirst ? Runnable::run : restoreDetector.disk(),
+                    () -> environment.memory().remember(epoch));
+            LOG.info(
+                    "Registered broker {} at path {} with addresses: {}, czxid (broker epoch): {}",
+                    registration.id(),
+                    BrokerIdZNode.path(registration.id()),
+                    addresses(registration),
+                    epoch);
+            return epoch;
+        });
     }
 
     /** Replaces the data of the present registration. Without one, it does nothing. */
@@ -171,7 +170,10 @@ final class BrokerRegistry {
                     + " could not be registered in ZooKeeper in " + MAX_ATTEMPTS + " attempts; see the log above."));
         }
         String path = BrokerIdZNode.path(registration.id());
-        byte[] data = BrokerIdZNode.encode(registration);
+        // The time of this attempt, because a new controller concludes from it whether an earlier one has informed this
+        // broker.
+        byte[] data = BrokerIdZNode.encode(
+                registration.withTimestampMs(environment.time().milliseconds()));
         boolean first = lastOwnEpoch == BrokerRegistration.NO_EPOCH;
         return StoreFutures.createMissing(store, StartZNodes.FOLDERS)
                 .thenCompose(nothing -> StartZNodes.writes(store, registration.id(), requireNonNull(start), first))

@@ -68,6 +68,9 @@ final class ClusterReader {
             TopicsMirror mirror,
             DurabilityReader durability,
             BiFunction<List<BrokerRegistration>, BrokerStarts, CompletableFuture<List<BrokerRegistration>>> reachable) {
+        // The previous controller may have been dead for a session time-out. Nobody informs brokers during the load,
+        // however long it takes.
+        long informedUntilMs = time.milliseconds() - store.sessionTimeoutMs();
         // Before the topics, so that every marked topic is known.
         CompletableFuture<List<String>> deletions = store.children(DeleteTopicsZNode.PARENT);
         CompletableFuture<List<BrokerRegistration>> registered = ClusterView.liveBrokers(store);
@@ -95,7 +98,7 @@ final class ClusterReader {
                                     controllerEpoch,
                                     delta.apply(),
                                     Set.copyOf(deletions.join()),
-                                    running(brokers.join()),
+                                    registeredBefore(informedUntilMs, brokers.join()),
                                     starts.join(),
                                     eligible.join(),
                                     lastOwnEpoch.join(),
@@ -113,14 +116,9 @@ final class ClusterReader {
                         .toList();
     }
 
-    /**
-     * Returns the brokers that have been registered for longer than a session time-out. The previous controller may have been dead for that
-     * long.
-     */
-    private Set<Integer> running(List<BrokerRegistration> brokers) {
-        long informedUntilMs = time.milliseconds() - store.sessionTimeoutMs();
+    private static Set<Integer> registeredBefore(long timeMs, List<BrokerRegistration> brokers) {
         return brokers.stream()
-                .filter(broker -> broker.timestampMs() < informedUntilMs)
+                .filter(broker -> broker.timestampMs() < timeMs)
                 .map(BrokerRegistration::id)
                 .collect(Collectors.toSet());
     }

@@ -42,6 +42,7 @@ abstract class ClusterFixture {
     final Set<String> refusing = ConcurrentHashMap.newKeySet();
     final Set<String> responded = ConcurrentHashMap.newKeySet();
     final Set<Thread> validatingThreads = ConcurrentHashMap.newKeySet();
+    volatile boolean hasProbed;
     private final List<ClusterCoordination> started = new ArrayList<>();
 
     /** A client of the test's own tree. */
@@ -92,6 +93,7 @@ abstract class ClusterFixture {
     }
 
     private CompletableFuture<BrokerProbe.Finding> probe(EndPoint endPoint) {
+        hasProbed = true;
         if (responding.contains(endPoint.address())) {
             responded.add(endPoint.address());
             return CompletableFuture.completedFuture(BrokerProbe.Finding.RESPONDS);

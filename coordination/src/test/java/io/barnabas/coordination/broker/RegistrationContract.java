@@ -214,4 +214,27 @@ abstract class RegistrationContract extends ClusterFixture {
         // Then
         assertTrue(Await.value(waiting) > 0);
     }
+
+    @Test
+    void shouldRegisterWithTheTimeAfterTheWait() {
+        // Given: a broker has found its id taken at another address
+        ClusterCoordination silent = join(connect(), new NoRegistrationMemory());
+        Await.value(silent.registerBroker(broker(0), CLEAN));
+        BrokerRegistration moved =
+                new BrokerRegistration(0, broker(1).endPoints(), Optional.empty(), -1, 0, BrokerRegistration.NO_EPOCH);
+        MetadataStore store = connect();
+        CompletableFuture<Long> waiting =
+                join(store, new NoRegistrationMemory()).registerBroker(moved, CLEAN);
+        Await.until("the first attempt has failed", () -> hasProbed);
+        long waitingMs = System.currentTimeMillis();
+        Await.until("the clock has advanced", () -> System.currentTimeMillis() > waitingMs);
+
+        // When
+        silent.close();
+
+        // Then
+        long epoch = Await.value(waiting);
+        byte[] stored = Await.value(store.get(BrokerIdZNode.path(0))).data();
+        assertTrue(BrokerIdZNode.decode(0, stored, epoch).timestampMs() > waitingMs);
+    }
 }

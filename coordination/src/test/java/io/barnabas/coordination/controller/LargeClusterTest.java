@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.barnabas.common.Time;
 import io.barnabas.common.TopicPartition;
 import io.barnabas.common.message.LeaderAndIsrRequestData;
 import io.barnabas.common.protocol.ApiMessage;
@@ -13,6 +14,7 @@ import io.barnabas.coordination.store.MetadataStore.Write;
 import io.barnabas.coordination.znode.ControllerZNode;
 import io.barnabas.coordination.znode.DeleteTopicsZNode;
 import io.barnabas.coordination.znode.EligibleReplicasZNode;
+import io.barnabas.coordination.znode.FeatureZNode;
 import io.barnabas.coordination.znode.StandbyZNode;
 import io.barnabas.coordination.znode.TopicPartitionZNode;
 import io.barnabas.coordination.znode.TopicZNode;
@@ -21,8 +23,11 @@ import io.barnabas.metadata.LeaderAndIsr;
 import io.barnabas.metadata.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,6 +109,39 @@ class LargeClusterTest {
 
         // Then
         assertTrue(requests.get(0) < 50 + 2 * EligibleReplicasZNode.BUCKETS.size(), requests.get(0) + " requests");
+    }
+
+    /** From a part of a topic's partitions, producers would choose other partitions for their keys. */
+    @Test
+    void shouldSendNewBrokersTheFullStateFirstAlsoAfterALongLoad() {
+        // Given: the clock passes many session timeouts at the first write after the election
+        StubCluster cluster = cluster(3, 1, 2);
+        AtomicLong nowMs = new AtomicLong();
+        cluster.time = new Time() {
+            @Override
+            public long milliseconds() {
+                return nowMs.get();
+            }
+
+            @Override
+            public long nanoseconds() {
+                return Time.SYSTEM.nanoseconds();
+            }
+        };
+        cluster.server.observe(writes -> {
+            if (writes.stream().anyMatch(write -> write.path().equals(FeatureZNode.PATH))) {
+                nowMs.set(600_000);
+            }
+        });
+        Map<Integer, Boolean> beginsWithFullState = new TreeMap<>();
+        cluster.observer = (broker, request) -> beginsWithFullState.putIfAbsent(broker, isFull(request));
+
+        // When
+        cluster.start(0);
+
+        // Then
+        assertEquals(600_000, nowMs.get());
+        assertEquals(Map.of(0, true, 1, true, 2, true), beginsWithFullState);
     }
 
     @Test

@@ -59,6 +59,8 @@ final class StubCluster implements BrokerChannel {
     BiConsumer<Integer, ApiMessage> observer = (broker, request) -> {};
     /** The bytes that controllers have encoded for brokers. Shared bytes count once. */
     long encodedBytes;
+    /** The controllers' clock. All registrations have the timestamp 0. */
+    Time time = Time.SYSTEM;
 
     private final Set<byte[]> shared = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -114,7 +116,7 @@ final class StubCluster implements BrokerChannel {
     void start(int... brokers) {
         for (int id : brokers) {
             CoordinationEnvironment environment = new CoordinationEnvironment(
-                    Time.SYSTEM,
+                    time,
                     bound -> 0,
                     Uuid::randomUuid,
                     endPoint -> CompletableFuture.completedFuture(BrokerProbe.Finding.UNREACHABLE),

@@ -226,10 +226,14 @@ public final class Checker {
         }
         // A withheld log is set aside, and the one that replaces it has no past.
         Seen last = seen.compute(
-                partition, (same, old) -> old == null || (old.withheld != null && old.withheld != log) ? new Seen() : old);
+                partition,
+                (same, old) -> old == null || (old.withheld != null && old.withheld != log) ? new Seen() : old);
         last.withheld = partition.isWithheld() ? log : null;
         if (log.isFull() || partition.isWithheld()) {
-            histories.of(log.files().topicId(), partition.topicPartition()).unfit.add(broker.id());
+            histories
+                    .of(log.files().topicId(), partition.topicPartition())
+                    .unfit
+                    .add(broker.id());
         }
         PartitionState state = partition.state();
         long highWatermark = log.highWatermark();

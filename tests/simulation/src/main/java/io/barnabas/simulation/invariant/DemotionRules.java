@@ -73,7 +73,8 @@ public final class DemotionRules extends Invariant {
                 counts.merge("handovers of demoted brokers", 1, Integer::sum);
             }
         } else if (isKnown(now.leader())) {
-            if (now.isr().stream().anyMatch(id -> !demoted.contains(id) && isKnown(id) && !history.unfit.contains(id))) {
+            if (now.isr().stream()
+                    .anyMatch(id -> !demoted.contains(id) && isKnown(id) && !history.unfit.contains(id))) {
                 violated("the demoted broker " + now.leader() + " was elected for " + history + " with the ISR "
                         + now.isr());
             }
