@@ -234,9 +234,15 @@ public final class NetworkClient implements AutoCloseable {
     public void poll(long timeoutMs) {
         long waitMs = Math.min(timeoutMs, maybeUpdateMetadata());
         waitMs = Math.min(waitMs, connections.timeToNextDeadlineMs(nowMs()));
+        boolean metadataWaits = !metadataInFlight && metadata.timeToUpdateMs(nowMs()) == 0;
         select(completions.isEmpty() ? waitMs : 0);
         setup.runFinished();
         expire();
+        if (metadataWaits) {
+            // It gets the first free place on a connection. A busy caller would take each one, and never learn of new
+            // leaders.
+            maybeUpdateMetadata();
+        }
         runCompletions();
     }
 

@@ -135,6 +135,28 @@ class ProducerTest {
         }
     }
 
+    @Test
+    void shouldUpdateItsMetadataWhileBatchesWaitForEachConnection() {
+        // Given that the first request is answered only when all others are waiting
+        CompletableFuture<Errors> answer = new CompletableFuture<>();
+        log.script = request -> answer.join();
+        try (Producer<String, String> producer = connect(
+                "max.in.flight.requests.per.connection", "1",
+                "batch.size", "0",
+                "metadata.max.age.ms", "0",
+                "retry.backoff.ms", "0")) {
+            // When
+            sendAll(producer, 20);
+            answer.complete(Errors.NONE);
+        }
+
+        // Then
+        List<ApiKeys> all = List.copyOf(broker.requested());
+        List<ApiKeys> whileBusy = all.subList(all.indexOf(ApiKeys.PRODUCE), all.lastIndexOf(ApiKeys.PRODUCE));
+        assertTrue(whileBusy.contains(ApiKeys.METADATA), all::toString);
+        assertEquals(numbers(20), log.values());
+    }
+
     private static List<String> numbers(int count) {
         List<String> numbers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
