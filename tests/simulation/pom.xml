@@ -18,6 +18,8 @@
   <properties>
     <!-- How many seeds a test run plays. -->
     <simulation.seeds>200</simulation.seeds>
+    <!-- A test may play dozens of seeds, with a tenth of a core while the tests with processes run. Watchdog limits each seed. -->
+    <tests.unit.minutes>30</tests.unit.minutes>
   </properties>
 
   <dependencies>
