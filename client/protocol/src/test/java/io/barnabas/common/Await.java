@@ -73,8 +73,13 @@ public final class Await {
         if (elapsed < 1 || limit.compareTo(DEFAULT_LIMIT) < 0) {
             return elapsed >= 1;
         }
+        return elapsed >= Math.min(threadsPerCore(), MAX_STRETCH);
+    }
+
+    /** How many threads have shared a core in the last minute. At least 1, also where the system does not tell. */
+    public static double threadsPerCore() {
         OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
-        return elapsed >= Math.min(system.getSystemLoadAverage() / system.getAvailableProcessors(), MAX_STRETCH);
+        return Math.max(1, system.getSystemLoadAverage() / system.getAvailableProcessors());
     }
 
     private static Duration since(long startNs) {

@@ -87,7 +87,7 @@ public final class Faults {
     }
 
     private void kill(String whom, int id) {
-        say("kill -9 of " + whom + " " + id);
+        announce("kill -9 of " + whom + " " + id);
         cluster.broker(id).kill();
         awaitProgress();
         restart(cluster.broker(id));
@@ -104,18 +104,18 @@ public final class Faults {
 
     /** Pauses a broker until it has left all in-sync sets. */
     private void pause(String whom, int id) {
-        say("SIGSTOP of " + whom + " " + id);
+        announce("SIGSTOP of " + whom + " " + id);
         cluster.broker(id).pause();
         awaitOutOfSync(id);
         awaitProgress();
-        say("SIGCONT");
+        announce("SIGCONT");
         cluster.broker(id).resume();
         awaitWhole();
     }
 
     public void killZooKeeperLeader(ZooKeeperEnsemble zooKeeper) {
         int leader = zooKeeper.leader();
-        say("kill -9 of ZooKeeper's leader " + leader);
+        announce("kill -9 of ZooKeeper's leader " + leader);
         zooKeeper.kill(leader);
         zooKeeper.awaitServing();
         awaitProgress();
@@ -126,7 +126,7 @@ public final class Faults {
     /** Kills or stops each broker in turn and restarts it. Between restarts, waits only until the replicas are in sync. */
     public void restartInTurns() {
         for (ClusterBroker broker : cluster.brokers()) {
-            say("restart of " + broker.id());
+            announce("restart of " + broker.id());
             if (broker.id() % 2 == 0) {
                 broker.kill();
             } else {
@@ -140,7 +140,7 @@ public final class Faults {
 
     /** Kills and restarts all brokers. Data in the page cache survives. */
     public void killEverybody() {
-        say("kill -9 of everybody");
+        announce("kill -9 of everybody");
         cluster.brokers().forEach(ClusterBroker::kill);
         cluster.brokers().forEach(broker -> broker.launch(broker.product()));
         cluster.brokers().forEach(ClusterBroker::awaitStarted);
@@ -150,7 +150,7 @@ public final class Faults {
     /** The followers stop one after the other. Then the leader, alone in the in-sync sets, gets an empty disk and starts first. */
     public void replaceDiskOfLastReplica() {
         ClusterBroker last = cluster.broker(admin.leader("orders", 0));
-        say("empty disk for the last in-sync replica " + last.id());
+        announce("empty disk for the last in-sync replica " + last.id());
         List<ClusterBroker> others =
                 cluster.brokers().stream().filter(broker -> broker != last).toList();
         others.forEach(ClusterBroker::terminate);
@@ -164,7 +164,7 @@ public final class Faults {
     /** All brokers die at once, and a leader loses the records that it has written last. */
     public void cutPower() {
         ClusterBroker leader = cluster.broker(admin.leader("orders", 0));
-        say("power cut, in which " + leader.id() + " loses its page cache");
+        announce("power cut, in which " + leader.id() + " loses its page cache");
         Map<File, Long> flushed = activeSegments(leader).stream().collect(Collectors.toMap(file -> file, File::length));
         awaitProgress();
         cluster.brokers().forEach(ClusterBroker::kill);
@@ -210,11 +210,11 @@ public final class Faults {
 
     /** Isolates the broker and the ZooKeeper server in the same network namespace. */
     private void isolate(String whom, int id, NetworkNamespaces network, ZooKeeperEnsemble zooKeeper) {
-        say("isolation of " + whom + " " + id);
+        announce("isolation of " + whom + " " + id);
         network.isolate(id);
         awaitOutOfSync(id);
         awaitProgress();
-        say("back on the network");
+        announce("back on the network");
         network.rejoin(id);
         awaitWhole();
         // The ZooKeeper server may rejoin later than the broker. Without it, the next isolation would break the quorum.
@@ -225,12 +225,12 @@ public final class Faults {
     public void cutFollowerFromLeader(NetworkNamespaces network) {
         int leader = admin.leader("orders", 0);
         int follower = leader % cluster.brokers().size() + 1;
-        say("cut between leader " + leader + " and follower " + follower);
+        announce("cut between leader " + leader + " and follower " + follower);
         network.cut(follower, leader);
         awaitProgress();
         network.mend(follower, leader);
         awaitWhole();
-        say("one way from leader " + leader + " to follower " + follower);
+        announce("one way from leader " + leader + " to follower " + follower);
         network.cut(leader, follower);
         awaitProgress();
         network.mend(leader, follower);
@@ -268,7 +268,9 @@ public final class Faults {
         awaitProgress();
     }
 
-    private void say(String what) {
+    /** Each fault, and the end of one, begins with this. */
+    private void announce(String what) {
+        producer.hurry(cluster);
         listener.accept(what);
         System.out.printf(
                 "%tT %s; so far %s, longest pause %d ms%n",

@@ -9,6 +9,9 @@ import java.util.concurrent.locks.LockSupport;
 public final class SteadyProducer implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(150);
     private static final int KEYS = 10;
+    private static final Duration MIN_GAP = Duration.ofMillis(2);
+    private static final Duration MAX_GAP = Duration.ofMillis(250);
+    private static final Duration HURRY = Duration.ofSeconds(2);
 
     private final RecordSink sink;
     private final String topic;
@@ -19,6 +22,7 @@ public final class SteadyProducer implements AutoCloseable {
     private volatile Throwable failure;
     private volatile long lastAcknowledgedAt = System.nanoTime();
     private volatile long longestPause;
+    private volatile long hurriesUntil = System.nanoTime();
 
     /**
      * Starts sending at once. This producer closes the sink.
@@ -52,7 +56,7 @@ public final class SteadyProducer implements AutoCloseable {
             long interval = Duration.ofSeconds(1).toNanos() / perSecond;
             for (long n = 0; !stopping; n++) {
                 for (long left = start + n * interval - System.nanoTime(); left > 0 && !stopping; ) {
-                    LockSupport.parkNanos(Math.max(left, Duration.ofMillis(2).toNanos()));
+                    LockSupport.parkNanos(Math.max(left, gapNs()));
                     left = start + n * interval - System.nanoTime();
                 }
                 send((int) (n % ledger.partitions()));
@@ -60,6 +64,23 @@ public final class SteadyProducer implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             failure = e;
         }
+    }
+
+    /**
+     * The least time between two bursts of records. On a busy machine they are larger and rarer, at the same rate of records. Otherwise
+     * the brokers would spend all the CPU time that they get on tiny requests, and the steps that the test waits for would get little.
+     */
+    private long gapNs() {
+        double load = System.nanoTime() - hurriesUntil < 0 ? 1 : Await.threadsPerCore();
+        return (long) Math.min(MIN_GAP.toNanos() * load * load * load, MAX_GAP.toNanos());
+    }
+
+    /** Sends without gaps for a moment, and returns once that has begun. A fault that follows then hits requests in flight. */
+    public void hurry(BrokerCluster cluster) {
+        hurriesUntil = System.nanoTime() + HURRY.toNanos();
+        LockSupport.unpark(thread);
+        // The last burst may still be unanswered.
+        awaitMore(1 + (int) (perSecond * MAX_GAP.toMillis() / 1_000), cluster);
     }
 
     private void send(int partition) {
