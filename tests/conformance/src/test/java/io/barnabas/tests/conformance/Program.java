@@ -23,11 +23,8 @@ record Program(String client, List<String> command, Map<String, String> environm
     private static final Path HOME = Installation.HOME.resolve("tests/conformance");
     private static final Path CLIENTS = HOME.resolve("clients");
     private static final Path INSTALLED = HOME.resolve("target/strangers");
-    static final List<String> JAVA = List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx256m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1");
+    static final List<String> JAVA = Stream.concat(Installation.QUICK_JAVA.stream(), Stream.of("-Xmx256m"))
+            .toList();
 
     /** Returns the programs of all clients, installed or not, in the order of the table. */
     static List<Program> all() {

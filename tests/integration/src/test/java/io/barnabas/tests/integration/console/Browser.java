@@ -46,6 +46,8 @@ final class Browser implements AutoCloseable {
                 // The sandbox does not start for root, or in most containers.
                 "--no-sandbox",
                 "--disable-dev-shm-usage",
+                // Without a graphics card, Chromium would emulate one.
+                "--disable-gpu",
                 "--no-proxy-server",
                 "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
                 // With a pipe instead of a port, the browser ends with its driver.

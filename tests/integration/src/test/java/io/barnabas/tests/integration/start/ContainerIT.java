@@ -79,6 +79,8 @@ class ContainerIT {
         String controller = "127.0.0.1:" + Ports.free();
         Map<String, String> variables = Map.of(
                 "JAVA_HOME", root.resolve("jdk").toString(),
+                // This JDK would get archives of its own, which take half a minute.
+                "BARNABAS_NO_CDS", "1",
                 "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", "1@" + controller,
                 "KAFKA_CFG_LISTENERS", "INTERNAL://" + broker + ",CONTROLLER://" + controller,
                 "KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP", "INTERNAL:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
