@@ -16,8 +16,8 @@
   <description>Real processes started by the real scripts, real ZooKeeper, Apache's own broker and clients beside them.</description>
 
   <properties>
-    <!-- These tests also wait, so four at a time are faster even on two cores. -->
-    <integration.forks>4</integration.forks>
+    <!-- These tests also wait, so it takes three to keep two cores busy. With more, each lasts longer, and its clients poll longer. -->
+    <integration.forks>3</integration.forks>
   </properties>
 
   <dependencies>
